@@ -9,7 +9,7 @@
   <artifactId>understudy-cluster</artifactId>
   <packaging>jar</packaging>
   <name>Understudy cluster</name>
-  <description>How the members of a cluster speak: lease store on Hazelcast CP, ledger, heartbeat, peer protocol, witness. Plain Java, no Jakarta EE.</description>
+  <description>How the members of a cluster speak: votes on leases, ledger, heartbeat, peer protocol, witness. Plain Java, no Jakarta EE.</description>
 
   <properties>
     <!-- Most tests here wait for one another's members: two at a time take half as long. -->
@@ -20,11 +20,6 @@
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.hazelcast</groupId>
-      <artifactId>hazelcast</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -59,14 +54,6 @@
       <resource>
         <directory>src/main/filtered</directory>
         <filtering>true</filtering>
-      </resource>
-      <!-- One file for nodes, witness and tests. Not at the root: Hazelcast would take it by itself. -->
-      <resource>
-        <directory>../config</directory>
-        <includes>
-          <include>hazelcast.xml</include>
-        </includes>
-        <targetPath>io/understudy/cluster</targetPath>
       </resource>
     </resources>
   </build>

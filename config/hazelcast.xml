@@ -96,27 +96,4 @@
     <attribute name="understudy.role">${understudy.node.role}</attribute>
   </member-attributes>
 
-  <cp-subsystem>
-    <cp-member-count>${understudy.cluster.voters}</cp-member-count>
-    <group-size>${understudy.cluster.voters}</group-size>
-    <!-- Never by time: a healed partition would leave a member that believes it votes and does
-         not. CpVoters removes an identity when its successor stands there. -->
-    <missing-cp-member-auto-removal-seconds>0</missing-cp-member-auto-removal-seconds>
-    <!-- A write that may already have happened must not be repeated behind our back: the second
-         try of a compare-and-set would answer "false" for a write that was made. -->
-    <fail-on-indeterminate-operation-state>true</fail-on-indeterminate-operation-state>
-    <persistence-enabled>false</persistence-enabled>
-    <raft-algorithm>
-      <leader-election-timeout-in-millis>500</leader-election-timeout-in-millis>
-      <leader-heartbeat-period-in-millis>250</leader-heartbeat-period-in-millis>
-      <!-- A leader whose followers do not answer for so long steps down, and its followers elect
-           another: sooner is only harmful where frames are lost and TCP repeats them after 0.2, 0.6
-           and 1.4 s, for a leader that is silent to our own heartbeat (0.8 s) is replaced at once
-           (CpVoters). -->
-      <max-missed-leader-heartbeat-count>7</max-missed-leader-heartbeat-count>
-      <!-- An entry holds all leases of a node twice, 14 KB for 200; 10,000 of them by default would
-           keep 140 MB. -->
-      <commit-index-advance-count-to-snapshot>500</commit-index-advance-count-to-snapshot>
-    </raft-algorithm>
-  </cp-subsystem>
 </hazelcast>

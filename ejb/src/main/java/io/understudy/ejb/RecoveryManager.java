@@ -1,6 +1,5 @@
 package io.understudy.ejb;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.understudy.cluster.document.SavedFile;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.node.NodeRuntime;
@@ -19,8 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
 
 /**
  * The recovery manager of this node: starts the node with the application and ends it with it, and
@@ -44,7 +41,7 @@ public class RecoveryManager implements RunningNode {
     public static final String SECRET = "understudy.secret.file";
 
     private static final System.Logger LOG = System.getLogger(RecoveryManager.class.getName());
-    private static final String HAZELCAST = "payara/Hazelcast";
+
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
 
     private volatile NodeRuntime runtime;
@@ -59,16 +56,14 @@ public class RecoveryManager implements RunningNode {
             return;
         }
         try {
-            HazelcastInstance hazelcast = hazelcast();
-            MemberWatch.over(hazelcast);
+
             runtime =
                     new NodeRuntime(
                             read(Path.of(file)),
                             Path.of(System.getProperty(DATA)),
                             Path.of(System.getProperty(SECRET)),
-                            hazelcast,
                             this::exit);
-        } catch (IOException | NamingException | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "the node cannot start: " + e.getMessage(), e);
             exit();
         }
@@ -76,10 +71,6 @@ public class RecoveryManager implements RunningNode {
 
     private static NodeConfiguration read(Path file) throws IOException {
         return SavedFile.node(file, System.getenv()).orThrow();
-    }
-
-    private static HazelcastInstance hazelcast() throws NamingException {
-        return (HazelcastInstance) new InitialContext().lookup(HAZELCAST);
     }
 
     /** Ends the process from a thread of its own: the container's shutdown waits for this bean. */

@@ -1,11 +1,11 @@
 package io.understudy.node;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.heartbeat.Heartbeat;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.Secret;
+import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.node.NodeName;
@@ -44,7 +44,6 @@ import io.understudy.node.people.FirstRoll;
 import io.understudy.node.people.Passwords;
 import io.understudy.node.people.Roster;
 import io.understudy.node.recovery.DecisionThread;
-import io.understudy.node.recovery.Leases;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Operations;
 import io.understudy.node.recovery.Recoveries;
@@ -85,7 +84,7 @@ import java.util.stream.Collectors;
 public final class NodeRuntime implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(NodeRuntime.class.getName());
-    private static final Duration STORE_LIMIT = Duration.ofMillis(1500);
+
     private static final Duration GUARD_LIMIT = Duration.ofSeconds(5);
     private static final Duration ALIVE_EVERY = Duration.ofMillis(400);
     private static final int WORKERS = 24;
@@ -106,16 +105,10 @@ public final class NodeRuntime implements AutoCloseable {
     /**
      * Starts everything; returns when this node takes part.
      *
-     * @param hazelcast this process's member, already started; owned by the app server
      * @param whenStopped run once all instances are down after {@link Recoveries#stop}
      * @throws IOException if a port, a file or the guard cannot be had: cause, next step
      */
-    public NodeRuntime(
-            NodeConfiguration node,
-            Path data,
-            Path secretFile,
-            HazelcastInstance hazelcast,
-            Runnable whenStopped)
+    public NodeRuntime(NodeConfiguration node, Path data, Path secretFile, Runnable whenStopped)
             throws IOException {
         try {
             Secret secret = Secret.load(secretFile);
@@ -140,8 +133,8 @@ public final class NodeRuntime implements AutoCloseable {
             EventTimes times = new EventTimes();
             peering.events().listen(times::happened);
             OutageWatch outages = new OutageWatch();
-            Leases leases = keep(Leases.of(node, data, hazelcast, peering, STORE_LIMIT));
-            Emergencies emergencies = new Emergencies(node, leases.voters(), peering, happenings);
+            LeaseVotes leases = keep(LeaseVotes.of(node, data, secret, peering));
+            Emergencies emergencies = new Emergencies(node, peering, happenings);
             Maintenance maintenance = new Maintenance(peering.holds(), happenings, wall, nanos);
             Operations operations = new Operations(nanos);
             DecisionRecorder recorder = keep(new DecisionRecorder(data.resolve("decisions"), wall));
@@ -194,7 +187,7 @@ public final class NodeRuntime implements AutoCloseable {
                             new Recoveries(
                                     new Recoveries.Surroundings(
                                             node,
-                                            leases.access(),
+                                            leases,
                                             peering,
                                             guard,
                                             decisions,
@@ -227,7 +220,7 @@ public final class NodeRuntime implements AutoCloseable {
                             node,
                             recoveries,
                             configurations,
-                            leases.access(),
+                            leases,
                             peering,
                             maintenance,
                             moves,
@@ -358,6 +351,7 @@ public final class NodeRuntime implements AutoCloseable {
                             nanos);
             Seeds.serve(peering.server(), recoveries::engine);
             peering.start();
+            leases.start();
             // Before anything that this life of the node sees.
             happenings.started(ProductVersion.current());
             replicated.listen(document -> configure());

@@ -27,7 +27,6 @@ import javax.crypto.spec.SecretKeySpec;
  * @param version the sender's version
  * @param report the version of the sender's report
  * @param nudges how often the sender has nudged
- * @param hint opaque, at most {@link #MAXIMUM_HINT} bytes
  * @param direct the sender's address on the direct link; empty if it has none. Members of older
  *     versions do not read it, nor send it
  * @param path by which it is sent: what was sent by one is refused on the other, so that a
@@ -45,11 +44,9 @@ record Beat(
         String version,
         long report,
         long nudges,
-        byte[] hint,
         String direct,
         Path path) {
 
-    static final int MAXIMUM_HINT = 512;
     static final int MAXIMUM_BYTES = 1200;
     private static final int MAC_BYTES = 16;
     private static final int MAGIC = 0x55534231;
@@ -79,7 +76,8 @@ record Beat(
             out.put((byte) beat.role().ordinal());
             text(out, beat.version());
             out.putLong(beat.report()).putLong(beat.nudges());
-            out.putShort((short) beat.hint().length).put(beat.hint());
+            // The length of a field that version 0.1 fills: each version reads the other's beats.
+            out.putShort((short) 0);
             text(out, beat.direct());
             out.put((byte) beat.path().ordinal());
             out.put(sign(out.array(), out.position()));
@@ -121,8 +119,7 @@ record Beat(
                     text(in),
                     in.getLong(),
                     in.getLong(),
-                    bytes(in, in.getShort()),
-                    in.hasRemaining() ? text(in) : "",
+                    direct(in),
                     in.hasRemaining() ? Path.values()[in.get()] : Path.MAIN);
         } catch (BufferUnderflowException
                 | IllegalArgumentException
@@ -131,6 +128,11 @@ record Beat(
                     .log(System.Logger.Level.DEBUG, "an authentic beat of another form", e);
             return null;
         }
+    }
+
+    private static String direct(ByteBuffer in) {
+        bytes(in, in.getShort());
+        return in.hasRemaining() ? text(in) : "";
     }
 
     private static void text(ByteBuffer out, String text) {

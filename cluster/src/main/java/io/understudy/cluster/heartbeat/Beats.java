@@ -26,7 +26,6 @@ final class Beats {
     private final AtomicLong nudges = new AtomicLong();
     private long counter;
     private volatile long report;
-    private volatile byte[] hint = new byte[0];
 
     /**
      * @param unreachable hears of a peer whose kernel says that nobody listens at its main address
@@ -54,10 +53,6 @@ final class Beats {
 
     void report(long reportVersion) {
         report = reportVersion;
-    }
-
-    void hint(byte[] bytes) {
-        hint = bytes;
     }
 
     /** Returns the beat in a datagram; null if it is none of this cluster. */
@@ -98,7 +93,6 @@ final class Beats {
                         version,
                         report,
                         nudges.get(),
-                        hint,
                         node.directAddress().orElse(""),
                         line.path());
         codec.encode(beat, buffer);

@@ -16,7 +16,6 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedSelectorException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,27 +145,9 @@ public final class Heartbeat implements AutoCloseable {
         datagrams.selector().wakeup();
     }
 
-    /** Sends a beat to {@code peer} at once; ignored if it is none. Any thread. */
-    public void hurry(NodeName peer) {
-        Optional.ofNullable(tracks.get(peer)).ifPresent(t -> errands.add(() -> beatNow(t)));
-        datagrams.selector().wakeup();
-    }
-
     /** Tells the peers with every beat which version this member's report has. Any thread. */
     public void report(long reportVersion) {
         beats.report(reportVersion);
-    }
-
-    /**
-     * Sets a few bytes that travel with every beat. Any thread.
-     *
-     * @param bytes at most 512
-     */
-    public void hint(byte[] bytes) {
-        if (bytes.length > Beat.MAXIMUM_HINT) {
-            throw new IllegalArgumentException("a hint of " + bytes.length + " bytes");
-        }
-        beats.hint(bytes.clone());
     }
 
     /** Returns what is observed of every peer, by name. Any thread. */
@@ -318,9 +299,6 @@ public final class Heartbeat implements AutoCloseable {
         tellContact(track);
         if (before == null || before.report() != beat.report()) {
             tell(l -> l.reportChanged(peer, beat.boot(), beat.report()));
-        }
-        if (before == null || !Arrays.equals(before.hint(), beat.hint())) {
-            tell(l -> l.hinted(peer, beat.hint().clone()));
         }
         if (before != null && before.nudges() != beat.nudges()) {
             tell(l -> l.nudged(peer));

@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
  * next question.
  *
  * <p>A firewall that <em>rejects</em> (rather than drops) both ports looks like a refusal; the
- * heartbeat ends such a proof as soon as beats come through again, and provisional service is
- * bounded by one lease.
+ * heartbeat ends such a proof as soon as beats come through again, and a voter that still hears the
+ * accused does not believe it.
  */
 public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCloseable {
 

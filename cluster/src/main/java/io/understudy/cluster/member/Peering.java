@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A member's part in the cluster beside the lease store: peer port, ledger, configuration, events,
+ * A member's part in the cluster beside the leases: peer port, ledger, configuration, events,
  * heartbeat, reports. The same on nodes and witness. Add handlers and listeners between making and
  * {@link #start}; close it after everything that serves, for the peer port is what proves to the
  * others that this process lives.

@@ -1,22 +1,20 @@
 package io.understudy.cluster.votes;
 
-import io.understudy.cluster.heartbeat.Heartbeat;
 import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
-import io.understudy.cluster.peer.PeerClient;
-import io.understudy.cluster.peer.PeerServer;
+import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Epoch;
+import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
-import io.understudy.core.lease.LeaseStore;
-import io.understudy.core.lease.LeaseVote;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.lease.LeaseVoter;
-import io.understudy.core.lease.VotedStore;
+import io.understudy.core.lease.Leases;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
@@ -26,28 +24,24 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * This member's part in leases by votes: answers the lists of others, and sends its own. Lists have
+ * This member's part in the leases: answers the lists of others, and sends its own. Lists have
  * connections and threads of their own, so that no ledger call on a slow disk holds them up; one
- * lock guards the {@link LeaseMember}, and no disk is touched under it.
+ * lock guards the {@link LeaseMember}, and no disk is touched under it. Safe for several threads.
  */
 public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
 
@@ -64,350 +58,280 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
 
     private static final Duration AFTER_ERROR = Duration.ofMillis(100);
 
-    /** How long a list waits for the disk to take a lease that is longer than any before. */
-    private static final Duration DISK_LIMIT = Duration.ofMillis(100);
-
-    /** After a disk that refused. */
-    private static final Duration DISK_REST = Duration.ofSeconds(5);
-
     private final NodeName self;
-    private final List<NodeName> others;
+    private final List<NodeName> voters;
+    private final Peering peering;
     private final LongSupplier nanos;
-    private final PeerClient client;
-    private final Heartbeat heartbeat;
-    private final Predicate<NodeName> refused;
-    private final VoteDisk disk;
-    private final Loop writes;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final LeaseMember member;
-    private final VotedStore store;
-    private final Map<NodeName, ListLine> lines = new TreeMap<>();
+    private final Leases leases;
+    private final Optional<LongestLease> longest;
+    private final ListDatagrams datagrams;
+    private final Map<NodeName, ListLine> lines = new ConcurrentHashMap<>();
+
+    /** The life of each member that was let in at the peer port: only its datagrams count. */
+    private final Map<NodeName, Long> admitted = new ConcurrentHashMap<>();
+
     private volatile Consumer<InstanceName> freed = instance -> {};
+    private Moment wakeAt;
     private boolean closed;
 
-    /** The longest lease that is about to be on the disk; zero: none is. */
-    private Duration noted = Duration.ZERO;
-
-    /** Ends when it is there, or has taken too long for whoever waits. */
-    private CompletableFuture<Void> noting = CompletableFuture.completedFuture(null);
-
     /**
-     * Returns whether leases are kept by votes, on all members or on none. An internal setting, off
-     * until a whole cluster has shown that it can rely on them.
-     */
-    public static boolean chosen() {
-        return "votes".equals(System.getProperty("understudy.leases"));
-    }
-
-    /**
-     * Opens it beside a member's other parts in the cluster.
+     * Opens it beside a member's other parts in the cluster, before they are started.
      *
-     * @param limit how long a call to the leases may take
-     * @throws IOException if the data directory cannot be written
+     * @throws IOException if the data directory cannot be written or the port not be bound
      */
-    public static LeaseVotes of(NodeConfiguration node, Path data, Peering peering, Duration limit)
+    public static LeaseVotes of(NodeConfiguration node, Path data, Secret secret, Peering peering)
             throws IOException {
         Duration up = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
-        return new LeaseVotes(
-                node,
-                data,
-                peering.replacesDisk(),
-                peering.server(),
-                peering.client(),
-                peering.heartbeat(),
-                member -> peering.removals().of(member).isPresent(),
-                peering.clock(),
-                System::nanoTime,
-                new Moment(System.nanoTime()).minus(up),
-                limit);
+        Moment started = new Moment(System.nanoTime()).minus(up);
+        return new LeaseVotes(node, data, secret, peering, System::nanoTime, started);
     }
 
     /**
-     * Opens what only answers, for a member whose leases are kept elsewhere: nothing that is wrong
-     * with it, as a damaged file, keeps that member from starting.
-     *
-     * @return empty if it cannot answer
-     */
-    public static Optional<LeaseVotes> answering(
-            NodeConfiguration node, Path data, Peering peering, Duration limit) {
-        try {
-            return Optional.of(of(node, data, peering, limit));
-        } catch (IOException e) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Votes on leases are not given here; the leases of now do not need them",
-                    e);
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Opens it; lists of others are answered as soon as the server is started.
-     *
-     * @param data the data directory
-     * @param replaced whether the data directory replaces one that is lost
-     * @param clock numbers this process among those of this member
      * @param started when this process started, on the clock of {@code nanos}
-     * @param refused says which members take no part, as they were removed; must not block
-     * @param limit how long a call to the leases may take
-     * @throws IOException if the data directory cannot be written
      */
     LeaseVotes(
             NodeConfiguration node,
             Path data,
-            boolean replaced,
-            PeerServer server,
-            PeerClient client,
-            Heartbeat heartbeat,
-            Predicate<NodeName> refused,
-            Clock clock,
+            Secret secret,
+            Peering peering,
             LongSupplier nanos,
-            Moment started,
-            Duration limit)
+            Moment started)
             throws IOException {
         this.self = node.name();
-        this.others = node.voters().stream().filter(name -> !name.equals(self)).toList();
+        this.voters = node.voters();
+        this.peering = peering;
         this.nanos = nanos;
-        this.client = client;
-        this.heartbeat = heartbeat;
-        this.refused = refused;
-        this.disk = new VoteDisk(data, clock.millis(), replaced);
-        this.writes = new Loop("understudy-leases-disk-" + self);
+        this.wakeAt = started;
+        VoteDisk disk = new VoteDisk(data, peering.clock().millis(), peering.replacesDisk());
+        List<NodeName> members =
+                node.members().stream().map(NodeConfiguration.Member::name).toList();
         this.member =
                 new LeaseMember(
-                        self,
-                        node.members().stream().map(NodeConfiguration.Member::name).toList(),
-                        Set.copyOf(node.voters()),
-                        disk.life(),
-                        started,
-                        disk.longest());
-        this.store = new VotedStore(self, member, this::now, this::hearsAnother, limit);
+                        self, members, Set.copyOf(voters), disk.life(), started, disk.longest());
+        this.leases = new Leases(member);
+        this.datagrams = new ListDatagrams(node, secret);
+        this.longest = member.voter().map(voter -> new LongestLease(disk, voter, lock, this::now));
         if (node.isVoter()) {
-            if (disk.longest().compareTo(VoteDisk.USUAL) > 0) {
-                // By then whatever an earlier life has given is over.
-                writes.runAfter(disk.longest(), this::shorten);
-            }
-            server.handleMemberChannel(PATH, this::answer);
+            peering.server().handleMemberChannel(PATH, this::answer);
         }
-        heartbeat.listen(this);
+        peering.heartbeat().listen(this);
     }
 
     private Moment now() {
         return new Moment(nanos.getAsLong());
     }
 
-    private boolean hearsAnother() {
-        return others.stream()
-                .flatMap(name -> heartbeat.observed(name).stream())
-                .anyMatch(facts -> facts.byMain() == Contact.HEARD);
-    }
-
-    /** Begins to send lists: from now on this member may claim leases. */
+    /**
+     * Begins to send lists. The first one frees the votes of this member's earlier life: whatever
+     * that life has left running must have been ended.
+     */
     public void start() {
-        for (NodeName voter : others) {
-            lines.put(
-                    voter,
-                    new ListLine(
-                            self, voter, () -> client.channelByMain(voter, PATH), this::answered));
+        for (NodeName voter : voters) {
+            if (!voter.equals(self)) {
+                Supplier<PeerChannel> dial = () -> peering.client().channelByMain(voter, PATH);
+                lines.put(voter, new ListLine(self, voter, dial, this::answered));
+            }
         }
+        datagrams.listen(this::answerDatagram, this::answered);
         new NamedThreads("understudy-leases-" + self).newThread(this::send).start();
     }
 
-    /** Returns the leases. */
-    public LeaseStore leases() {
-        return new LockedStore(store, lock, changed, member.voter().isEmpty(), this::allowSoon);
+    /** As {@link Leases#read}; the stage completes on any thread, and must not be held up. */
+    public CompletionStage<Optional<Lease>> read(InstanceName instance) {
+        return asked(() -> leases.read(instance, now()));
     }
 
-    /** Names what is told of instances that another node has just let go; must not block. */
+    /** As {@link Leases#hold}; the stage completes on any thread, and must not be held up. */
+    public CompletionStage<LeaseOutcome> hold(InstanceName instance, Epoch epoch, Duration length) {
+        longest.ifPresent(own -> own.allow(length));
+        return asked(() -> leases.hold(instance, epoch, length, now()));
+    }
+
+    /** As {@link Leases#release}. */
+    public void release(InstanceName instance) {
+        change(() -> leases.release(instance));
+    }
+
+    /** Names what is told of instances whose votes have just become free early; must not block. */
     public void whenFreed(Consumer<InstanceName> listener) {
         freed = listener;
     }
 
-    private void send() {
+    /** Returns which voters give their votes to this member's lists. */
+    public VoterState state() {
+        Map<Boolean, List<NodeName>> all =
+                voters.stream().collect(Collectors.partitioningBy(this::votes));
+        return new VoterState(all.get(true), all.get(false));
+    }
+
+    private boolean votes(NodeName voter) {
+        boolean heard =
+                voter.equals(self) || peering.heartbeat().facts(voter).byMain() == Contact.HEARD;
+        return heard && locked(() -> member.isAnsweredBy(voter));
+    }
+
+    private <T> T locked(Supplier<T> call) {
         lock.lock();
         try {
-            while (!closed) {
-                try {
-                    store.look();
-                    Moment now = now();
-                    Optional<Moment> list = member.due(now);
-                    if (list.filter(due -> !due.isAfter(now)).isPresent()) {
-                        LeaseList next = member.list(now, now());
-                        lines.values().forEach(line -> line.send(next));
-                        continue;
-                    }
-                    Moment wake = now.plus(AT_LEAST);
-                    wake = list.isPresent() ? Moment.earlier(wake, list.get()) : wake;
-                    Optional<Moment> call = store.due();
-                    wake = call.isPresent() ? Moment.earlier(wake, call.get()) : wake;
-                    if (changed.awaitNanos(Math.max(wake.since(now).toNanos(), 100_000)) <= 0
-                            && list.isEmpty()) {
-                        member.sayAgain();
-                    }
-                } catch (RuntimeException e) {
-                    // Every lease of this node hangs on this thread: it must outlive one list.
-                    LOG.log(System.Logger.Level.ERROR, "Lists go on after an error", e);
-                    changed.awaitNanos(AFTER_ERROR.toNanos());
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return call.get();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Answers another member's lists, on a thread that only this member has. */
+    /** Wakes the thread of the lists, unless it is about to wake: instances ask by the hundred. */
+    private <T> CompletionStage<T> asked(Supplier<CompletionStage<T>> call) {
+        return locked(
+                () -> {
+                    CompletionStage<T> answer = call.get();
+                    Moment soon = now().plus(LeaseMember.TOGETHER);
+                    if (wakeAt.isAfter(soon) && !answer.toCompletableFuture().isDone()) {
+                        wakeAt = soon;
+                        changed.signal();
+                    }
+                    return answer;
+                });
+    }
+
+    private void change(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
+            changed.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void send() {
+        try {
+            while (true) {
+                try {
+                    Optional<LeaseList> list = next();
+                    if (list.isEmpty()) {
+                        return;
+                    }
+                    lines.forEach(
+                            (voter, line) -> {
+                                if (line.send(list.get())) {
+                                    datagrams.send(voter, list.get());
+                                }
+                            });
+                } catch (RuntimeException e) {
+                    // Every lease of this node hangs on this thread: it must outlive one list.
+                    LOG.log(System.Logger.Level.ERROR, "Lists go on after an error", e);
+                    pause();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void pause() throws InterruptedException {
+        lock.lock();
+        try {
+            changed.awaitNanos(AFTER_ERROR.toNanos());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits until a list is due, and makes it; empty: this member has ended. */
+    private Optional<LeaseList> next() throws InterruptedException {
+        lock.lock();
+        try {
+            Moment latest = now().plus(AT_LEAST);
+            while (!closed) {
+                Moment now = now();
+                leases.look(now);
+                Moment list = member.due(now).filter(latest::isAfter).orElse(latest);
+                if (!list.isAfter(now)) {
+                    return Optional.of(member.list(now, now()));
+                }
+                wakeAt = leases.due(now).filter(list::isAfter).orElse(list);
+                changed.awaitNanos(wakeAt.since(now).toNanos());
+            }
+            return Optional.empty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Answers another member's lists, on a thread that only that member has. */
     private void answer(PeerChannel channel) throws IOException {
         channel.limitSilence(SILENCE);
         DataInputStream in = new DataInputStream(channel.in());
         DataOutputStream out = new DataOutputStream(channel.out());
-        while (!refused.test(channel.peer())) {
+        while (true) {
             LeaseList list = VoteWire.readList(in, channel.peer());
-            allow(list.longest());
+            if (isRemoved(list.node())) {
+                return;
+            }
+            admitted.put(list.node(), list.number().life());
+            longest.orElseThrow().allow(list.longest()).join();
             VoteWire.write(out, take(list));
         }
     }
 
+    private Optional<LeaseAnswer> answerDatagram(LeaseList list) {
+        boolean known = admitted.getOrDefault(list.node(), 0L) == list.number().life();
+        return known && !isRemoved(list.node()) ? Optional.of(take(list)) : Optional.empty();
+    }
+
+    private boolean isRemoved(NodeName other) {
+        return peering.removals().of(other).isPresent();
+    }
+
     private LeaseAnswer take(LeaseList list) {
-        Set<InstanceName> free = new HashSet<>();
-        LeaseAnswer answer;
-        lock.lock();
-        try {
-            LeaseVoter voter = member.voter().orElseThrow();
-            Set<InstanceName> held = voter.heldBy(list.node());
-            answer = member.take(list, now());
-            for (InstanceName instance : held) {
-                if (voter.vote(instance).flatMap(LeaseVote::holder).isEmpty()) {
-                    free.add(instance);
-                }
-            }
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-        free.forEach(freed);
-        return answer;
+        return locked(
+                () -> {
+                    LeaseVoter voter = member.voter().orElseThrow();
+                    Set<InstanceName> released = voter.releasedBy(list);
+                    LeaseAnswer answer = member.take(list, now());
+                    if (!released.isEmpty()) {
+                        // A claim that rests after a refusal need not wait any longer.
+                        changed.signal();
+                        released.forEach(freed);
+                    }
+                    return answer;
+                });
     }
 
     private void answered(LeaseAnswer answer) {
-        lock.lock();
-        try {
-            member.answered(answer, now());
-            store.look();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Lets this voter give leases of this length; waits a little until that is on its disk. */
-    private void allow(Duration length) {
-        CompletableFuture<Void> written = allowSoon(length);
-        try {
-            written.get(DISK_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.log(System.Logger.Level.DEBUG, "leases of " + length + " are not given yet", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** All lists wait for the same write, and none does for one that hangs: they must not queue. */
-    private CompletableFuture<Void> allowSoon(Duration length) {
-        lock.lock();
-        try {
-            if (isAllowed(length)) {
-                return CompletableFuture.completedFuture(null);
-            }
-            if (length.compareTo(noted) > 0) {
-                CompletableFuture<Void> written = new CompletableFuture<>();
-                noted = length;
-                noting =
-                        written.completeOnTimeout(
-                                null, DISK_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-                writes.run(() -> write(length, written));
-            }
-            return noting;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void write(Duration length, CompletableFuture<Void> written) {
-        try {
-            disk.allow(length);
-            lock.lock();
-            try {
-                member.voter().orElseThrow().allow(length);
-                noted = Duration.ZERO;
-            } finally {
-                lock.unlock();
-            }
-            written.complete(null);
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "Leases of " + length + " are not given here", e);
-            written.completeExceptionally(e);
-            writes.runAfter(DISK_REST, this::tryAgain);
-        }
-    }
-
-    private void tryAgain() {
-        lock.lock();
-        try {
-            noted = Duration.ZERO;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** A lease that was long once must not keep this voter silent after every start. */
-    private void shorten() {
-        Duration longest;
-        lock.lock();
-        try {
-            longest = member.voter().orElseThrow().shorten(VoteDisk.USUAL, now());
-        } finally {
-            lock.unlock();
-        }
-        try {
-            disk.shorten(longest);
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "This voter may wait longer than it must", e);
-        }
-    }
-
-    private boolean isAllowed(Duration length) {
-        return member.voter().filter(voter -> length.compareTo(voter.longest()) > 0).isEmpty();
+        change(() -> member.answered(answer, now()));
     }
 
     @Override
     public void contactChanged(PeerFacts facts) {
-        lock.lock();
-        try {
-            if (facts.contact() == Contact.GONE) {
-                member.proven(facts.name(), facts.since());
-            } else if (facts.contact() == Contact.HEARD) {
-                member.lives(facts.name());
-            }
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+        if (facts.contact() == Contact.GONE) {
+            change(() -> member.proven(facts.name(), facts.since()));
+        } else {
+            byMainChanged(facts);
         }
+    }
+
+    @Override
+    public void byMainChanged(PeerFacts facts) {
+        if (facts.byMain() == Contact.HEARD) {
+            restarted(facts.name());
+        }
+    }
+
+    @Override
+    public void restarted(NodeName peer) {
+        change(() -> member.lives(peer));
     }
 
     /** Ends the threads; what is held runs out by itself. */
     @Override
     public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        change(() -> closed = true);
         lines.values().forEach(ListLine::close);
-        writes.close();
+        datagrams.close();
+        longest.ifPresent(LongestLease::close);
     }
 }

@@ -10,7 +10,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -57,16 +56,22 @@ final class ListLine implements AutoCloseable {
         names.newThread(this::run).start();
     }
 
-    /** Sends a list as soon as may be, in place of one that still waits. */
-    void send(LeaseList list) {
+    /**
+     * Sends a list as soon as may be, in place of one that still waits.
+     *
+     * @return whether this line is behind: an earlier list has no answer yet
+     */
+    boolean send(LeaseList list) {
         lock.lock();
         try {
+            boolean behind = channel == null || unanswered != 0;
             next = list;
             if (unanswered != 0 && System.nanoTime() - unanswered > DOUBTED_NANOS) {
                 // It may hang in the middle of a list: closing the connection ends that too.
                 drop();
             }
             changed.signalAll();
+            return behind;
         } finally {
             lock.unlock();
         }
@@ -112,7 +117,10 @@ final class ListLine implements AutoCloseable {
         lock.lock();
         try {
             if (!closed) {
-                changed.await(RETRY.toMillis(), TimeUnit.MILLISECONDS);
+                long left = RETRY.toNanos();
+                while (left > 0 && !closed) {
+                    left = changed.awaitNanos(left);
+                }
                 next = next == null ? list : next;
             }
         } finally {

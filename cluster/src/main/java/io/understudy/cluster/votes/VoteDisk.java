@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.lease.LeaseList;
-import io.understudy.core.lease.LeaseMember;
 import io.understudy.core.timing.Timers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +20,9 @@ final class VoteDisk {
      * A lease of the usual length counts as given before anybody asks: a witness that starts with
      * an empty directory, as in a container, may have given it a second ago.
      */
-    static final Duration USUAL = LeaseMember.lengthFor(Timers.FAST.lease());
+    static final Duration USUAL = Timers.FAST.lease();
+
+    private static final System.Logger LOG = System.getLogger(VoteDisk.class.getName());
 
     private final Path file;
     private Content content;
@@ -45,6 +46,7 @@ final class VoteDisk {
         save(new Content(Math.max(before.life() + 1, wallMillis), longest));
     }
 
+    /** A damaged file is as one that is lost: this voter waits until both others have told it. */
     private static Content read(Path file) throws IOException {
         try {
             Content content = PeerJson.read(Files.readAllBytes(file), Content.class);
@@ -52,16 +54,14 @@ final class VoteDisk {
                 return content;
             }
         } catch (JsonProcessingException e) {
-            throw damaged(file, e);
+            LOG.log(System.Logger.Level.DEBUG, file + " cannot be read", e);
         }
-        throw damaged(file, null);
-    }
-
-    private static IOException damaged(Path file, Exception why) {
-        return new IOException(
-                "%s is damaged. Stop this member for as long as the longest lease lasts, remove the file, and start it again."
-                        .formatted(file),
-                why);
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "{0} is damaged and is made anew. This member votes on leases as soon as both other voters run, else after {1} minutes.",
+                file,
+                LeaseList.LONGEST.toMinutes());
+        return new Content(0, LeaseList.LONGEST.toMillis());
     }
 
     long life() {

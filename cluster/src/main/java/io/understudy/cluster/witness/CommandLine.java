@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /**
  * What a small process was told: {@code --config FILE [--data DIR]}. A mistake ends the process
@@ -21,9 +19,6 @@ final class CommandLine {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
     private static final String FORMAT = "java.util.logging.SimpleFormatter.format";
-
-    // Held so that the level is not collected with an unreferenced logger.
-    private static final Logger HAZELCAST = Logger.getLogger("com.hazelcast");
 
     private final NodeConfiguration node;
     private final Path home;
@@ -39,7 +34,7 @@ final class CommandLine {
         if (System.getProperty(FORMAT) == null) {
             System.setProperty(FORMAT, "%1$tFT%1$tT.%1$tL%1$tz %4$-7s %3$s: %5$s%6$s%n");
         }
-        HAZELCAST.setLevel(Level.WARNING);
+
         Map<String, String> options = options(args);
         Path file = Path.of(options.get("--config")).toAbsolutePath();
         NodeConfiguration node = read(file);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param directAddress its address on the direct link, if there is one
  * @param clusterName the cluster
  * @param members all members, this one included
- * @param voters the three of them that keep the lease store and the ledger, in the order of {@code
+ * @param voters the three of them that vote on leases and keep the ledger, in the order of {@code
  *     members}
  * @param clusterPort TCP: Hazelcast; the next number is the peer port (TCP peer protocol and UDP
  *     heartbeat), the one after that the guard's
@@ -54,7 +54,7 @@ public record NodeConfiguration(
         voters = List.copyOf(voters);
     }
 
-    /** Returns whether this member keeps the lease store and the ledger. */
+    /** Returns whether this member votes on leases and keeps the ledger. */
     public boolean isVoter() {
         return voters.contains(name);
     }

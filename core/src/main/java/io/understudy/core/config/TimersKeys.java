@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 
 /**
  * The keys of {@code timers} of a group: a profile's name, or single values over the fast profile.
@@ -42,11 +41,9 @@ final class TimersKeys {
                                 .says("classic: " + DurationText.format(timer.in(Timers.CLASSIC))));
             }
         }
-        double usual = Timers.FAST.challengeFactor();
-        double factor =
-                keys.rare(Timer.CHALLENGE_FACTOR, Kind.DECIMAL, usual, t -> t.challengeFactor())
-                        .says("classic: " + Timers.CLASSIC.challengeFactor());
-        return Timers.FAST.with(durations, OptionalDouble.of(factor));
+        keys.maybe(Timer.CHALLENGE_FACTOR, Kind.DECIMAL, timers -> Optional.empty())
+                .says("has no effect: another node may serve when `lease` is over");
+        return Timers.FAST.with(durations);
     }
 
     private static Optional<Timers> read(Section group, String key) {

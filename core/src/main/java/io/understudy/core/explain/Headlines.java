@@ -269,7 +269,7 @@ public final class Headlines {
 
     /** Between the end here and the beginning there, no node says that it is at it. */
     private static boolean isMoving(Observed o) {
-        return o.phase("CLAIMING", "ACTIVATING", "DEACTIVATING", "RELEASING", "KILLING")
+        return o.phase("CLAIMING", "ACTIVATING", "DEACTIVATING", "KILLING")
                 || !o.served()
                         && !o.instance().parked()
                         && o.unserved() != null

@@ -6,7 +6,6 @@ import static io.understudy.core.explain.Sentences.span;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Evidence;
@@ -134,17 +133,17 @@ public final class NodeExplainer {
     private void facts() {
         fact("fact.phase", "phase", e.phase());
         fact("fact.contact", "contact", e.contact());
-        if (!e.storeAnswers()) {
-            fact("fact.store-silent");
+        if (!e.votersAnswer()) {
+            fact("fact.voters-silent");
         }
         lease();
         ledger();
         e.running().ifPresent(s -> fact("fact.step", "step", s));
         Timers timers = e.settings().timers();
         String lease = span(timers.lease());
-        String challenge = span(timers.challengeWait());
+        String right = span(timers.right());
         String silence = span(timers.heartbeatSilence());
-        fact("fact.timers", "lease", lease, "challenge", challenge, "silence", silence);
+        fact("fact.timers", "lease", lease, "right", right, "silence", silence);
         e.databases().forEach(this::database);
         e.services().stream()
                 .filter(s -> s.problem().isPresent() || s.condition() == ServiceCondition.FAILED)
@@ -153,18 +152,18 @@ public final class NodeExplainer {
 
     private void lease() {
         if (e.held()) {
-            String kind = e.beyond() ? "beyond" : e.provisional() ? "provisional" : "own";
+            String kind = e.beyond() ? "beyond" : "own";
             String left = span(e.leaseLeft().orElse(Duration.ZERO));
             String age = span(e.tenureAge().orElse(Duration.ZERO));
             fact("fact.lease-" + kind, "epoch", e.epoch(), "left", left, "age", age);
             return;
         }
-        Optional<NodeName> holder = e.record().flatMap(LeaseRecord::holder);
-        String age = span(e.recordAge());
+        Optional<NodeName> holder = e.lease().holder();
+        String age = span(e.leaseAge());
         if (!e.everRead()) {
             fact("fact.lease-unread");
         } else if (holder.isPresent()) {
-            Epoch epoch = e.record().get().epoch();
+            Epoch epoch = e.lease().epoch();
             fact("fact.lease-holder", "holder", holder.get(), "epoch", epoch, "age", age);
         } else {
             fact("fact.lease-free", "age", age);

@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * Which rule is behind an obstacle: R1 to R24 as {@code core.recovery.Rules} numbers them, L2 and
- * L4 of the laws in docs/architecture.md, or the timer or setting of the group. The texts are
- * {@code rule.CODE}.
+ * L4 of the laws in docs/architecture.md, ONE_VOTE of the leases, or the timer or setting of the
+ * group. The texts are {@code rule.CODE}.
  */
 public final class Stops {
 
@@ -15,7 +15,7 @@ public final class Stops {
     static final Map<String, String> RULES =
             Map.ofEntries(
                     Map.entry(Obstacle.NO_MAJORITY.name(), "L4"),
-                    Map.entry(Obstacle.WATCHING.name(), "R4"),
+                    Map.entry(Obstacle.WATCHING.name(), "L4"),
                     Map.entry(Obstacle.LEDGER_UNKNOWN.name(), "R6"),
                     Map.entry(Obstacle.FAILED_HERE.name(), "FAILED_RETRY"),
                     Map.entry(Obstacle.PARKED.name(), "R9"),
@@ -24,7 +24,7 @@ public final class Stops {
                     Map.entry(Obstacle.PINNED.name(), "R21"),
                     Map.entry(Obstacle.NEVER_RAN.name(), "R5"),
                     Map.entry(Obstacle.PEERS_TURN.name(), "HAND_OVER_LIMIT"),
-                    Map.entry(Obstacle.HOLDER_LIVES.name(), "R3"),
+                    Map.entry(Obstacle.HOLDER_LIVES.name(), "ONE_VOTE"),
                     Map.entry(Obstacle.MANUAL.name(), "FAILOVER_MANUAL"),
                     Map.entry(Refusal.PEER_NOT_IN_SYNC.name(), "R5"),
                     Map.entry("FALLBACK_MANUAL", "FALLBACK_MANUAL"),

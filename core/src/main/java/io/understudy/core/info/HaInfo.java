@@ -112,9 +112,9 @@ public final class HaInfo {
                 .section(PEER, number);
     }
 
-    /** From the last renewal that the standby saw until it may claim the lease of a silent node. */
+    /** From the last renewal until the standby may claim the lease of a silent node. */
     private static String wait(Timers timers) {
-        double seconds = timers.lease().toMillis() * timers.challengeFactor() / 1000.0;
+        double seconds = timers.lease().toMillis() / 1000.0;
         return String.format(Locale.ROOT, "%.1f", seconds);
     }
 

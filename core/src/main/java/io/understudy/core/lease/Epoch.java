@@ -2,9 +2,7 @@ package io.understudy.core.lease;
 
 /**
  * The number of a tenure: each change of holder raises it, and nothing that keeps state obeys an
- * older one. Claims through the lease store step by two ({@link #next()}), provisional claims by
- * one ({@link #provisional()}), so that a provisional tenure that was never confirmed can never
- * share its number with a later one.
+ * older one.
  *
  * @param value 0 before the first tenure, then rising
  */
@@ -20,14 +18,9 @@ public record Epoch(long value) implements Comparable<Epoch> {
         }
     }
 
-    /** Returns the epoch of the next claim through the lease store: the next even number. */
+    /** Returns the epoch of the claim that follows this tenure. */
     public Epoch next() {
-        return new Epoch((value / 2 + 1) * 2);
-    }
-
-    /** Returns the epoch of a provisional claim that follows this tenure: the next odd number. */
-    public Epoch provisional() {
-        return new Epoch((value + 1) / 2 * 2 + 1);
+        return new Epoch(value + 1);
     }
 
     /** Returns the later of two epochs. */

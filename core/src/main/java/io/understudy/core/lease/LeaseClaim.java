@@ -19,7 +19,6 @@ final class LeaseClaim {
     final Moment begun;
     Epoch epoch;
     Duration length;
-    Duration every;
 
     /** The first list with this claim; empty: there was none yet. */
     Optional<ListNumber> first = Optional.empty();
@@ -28,6 +27,7 @@ final class LeaseClaim {
     private Optional<Moment> until = Optional.empty();
 
     private boolean over;
+    private boolean takenBack;
     private Optional<Moment> freeAt = Optional.empty();
     private Optional<LeaseAnswer.Refused> refused = Optional.empty();
 
@@ -86,6 +86,7 @@ final class LeaseClaim {
         if (vote != null && vote.list().life() <= endedLife) {
             votes.remove(voter);
             until = until.map(end -> Moment.earlier(end, counted().orElse(now)));
+            takenBack |= until.filter(end -> !now.isBefore(end)).isPresent();
         }
     }
 
@@ -114,6 +115,11 @@ final class LeaseClaim {
     /** Ends the right, if there is one: no more time is asked for, and the votes run out. */
     void lapse() {
         over |= until.isPresent();
+    }
+
+    /** Returns whether the right has ended as voters believed a proof of this node's death. */
+    boolean isTakenBack() {
+        return takenBack;
     }
 
     boolean isOver() {

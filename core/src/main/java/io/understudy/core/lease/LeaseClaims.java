@@ -7,7 +7,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -27,14 +26,11 @@ final class LeaseClaims {
     /** The same while no voter refuses: it may only be slow, and stands in nobody's way. */
     private static final Duration PATIENCE = Duration.ofMillis(1_000);
 
-    /** A list is repeated so often while nothing is held. */
+    /** A list is repeated so often while a voter has not taken its last change. */
     private static final Duration CALM = Duration.ofMillis(400);
 
-    /** The same while this member's voter has to be told what the others know. */
-    private static final Duration ASKING = Duration.ofMillis(100);
-
-    /** Renewals within so long go by one list: a node renews all its instances at a beat. */
-    private static final Duration TOGETHER = Duration.ofMillis(5);
+    /** The same while answers are waited for: a list or its answer may be lost. */
+    private static final Duration AGAIN = Duration.ofMillis(50);
 
     /** Answers to lists before the last so many are not waited for. */
     private static final int REMEMBERED = 64;
@@ -59,6 +55,7 @@ final class LeaseClaims {
     private ListNumber changedBy;
     private boolean changed = true;
     private boolean hurried;
+    private Optional<Moment> renewing = Optional.empty();
     private Optional<Moment> listed = Optional.empty();
 
     private record Sent(Moment before, LeaseList list) {}
@@ -105,7 +102,7 @@ final class LeaseClaims {
     }
 
     /** Puts an instance into the list, or changes what is asked for it there. */
-    void claim(InstanceName instance, Epoch epoch, Duration length, Duration every, Moment now) {
+    void claim(InstanceName instance, Epoch epoch, Duration length, Moment now) {
         LeaseClaim claim = claims.get(instance);
         if (claim == null || claim.isOver()) {
             claim = new LeaseClaim(rules, voters, now);
@@ -115,7 +112,7 @@ final class LeaseClaims {
         }
         claim.epoch = epoch;
         claim.length = length;
-        claim.every = every;
+        renewing = renewing.or(() -> Optional.of(now));
     }
 
     /** Returns the number that the next list will have. */
@@ -139,19 +136,24 @@ final class LeaseClaims {
 
     /** Notes whose time is over, and gives up what has waited for votes long enough. */
     void look(Moment now) {
-        Iterator<Map.Entry<InstanceName, LeaseClaim>> all = claims.entrySet().iterator();
-        while (all.hasNext()) {
-            Map.Entry<InstanceName, LeaseClaim> next = all.next();
-            LeaseClaim claim = next.getValue();
-            claim.look(now);
-            boolean late = !now.isBefore(endOf(claim));
-            if (claim.until().isEmpty() && !claim.isOver() && late) {
-                all.remove();
-                changed = true;
-                rests.put(next.getKey(), restAfter(claim, now));
-            }
-        }
+        claims.entrySet().removeIf(each -> isGivenUp(each.getKey(), each.getValue(), now));
         rests.values().removeIf(rest -> !rest.until().isAfter(now));
+    }
+
+    /** The same of one instance: each is renewed by a call of its own. */
+    void look(InstanceName instance, Moment now) {
+        claims.computeIfPresent(
+                instance, (name, claim) -> isGivenUp(name, claim, now) ? null : claim);
+    }
+
+    private boolean isGivenUp(InstanceName instance, LeaseClaim claim, Moment now) {
+        claim.look(now);
+        boolean inVain = claim.until().isEmpty() && !claim.isOver() && !now.isBefore(endOf(claim));
+        if (inVain) {
+            changed = true;
+            rests.put(instance, restAfter(claim, now));
+        }
+        return inVain;
     }
 
     private static Moment endOf(LeaseClaim claim) {
@@ -184,22 +186,27 @@ final class LeaseClaims {
     }
 
     /** Returns when the next list is due; empty: nothing needs to be said. */
-    Optional<Moment> due(Moment now, boolean asks) {
+    Optional<Moment> due(Moment now, boolean awaits) {
         if (changed || listed.isEmpty()) {
             return Optional.of(now);
         }
-        if (hurried) {
-            return Optional.of(listed.get().plus(TOGETHER));
+        if (hurried || renewing.isPresent()) {
+            return Optional.of((hurried ? listed : renewing).get().plus(LeaseMember.TOGETHER));
         }
-        if (claims.isEmpty()) {
-            boolean repeated = asks || !isHeardByAll();
-            return Optional.of(listed.get().plus(asks ? ASKING : CALM)).filter(m -> repeated);
+        if (awaits) {
+            return Optional.of(listed.get().plus(AGAIN));
         }
-        Duration every = LeaseList.LONGEST;
-        for (LeaseClaim claim : claims.values()) {
-            every = claim.every.compareTo(every) < 0 ? claim.every : every;
-        }
-        return Optional.of(listed.get().plus(every));
+        return isHeardByAll() ? Optional.empty() : Optional.of(listed.get().plus(CALM));
+    }
+
+    /** Returns whether a voter has taken a list since it was last heard anew or found starting. */
+    boolean isAnsweredBy(NodeName voter) {
+        return answered.containsKey(voter);
+    }
+
+    void awaitAnswerOf(NodeName voter) {
+        answered.remove(voter);
+        hurry();
     }
 
     /** Returns when a claim will have waited for long enough; empty: none waits. */
@@ -228,6 +235,7 @@ final class LeaseClaims {
     LeaseList list(Moment before, Optional<LeaseList.Proof> proof, boolean asks) {
         last = next();
         hurried = false;
+        renewing = Optional.empty();
         if (changed) {
             changed = false;
             changedBy = last;
@@ -260,6 +268,8 @@ final class LeaseClaims {
             long over = answer.newest().life();
             claims.values().forEach(claim -> claim.takenBack(answer.voter(), over, now));
             look(now);
+        } else if (answer.verdict() == Verdict.STARTING) {
+            answered.remove(answer.voter());
         } else if (answer.verdict() == Verdict.TAKEN && asked != null) {
             answered.merge(answer.voter(), answer.list(), ListNumber::later);
             asked.list()

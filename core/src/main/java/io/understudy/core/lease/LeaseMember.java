@@ -21,17 +21,22 @@ import java.util.Set;
  */
 public final class LeaseMember {
 
+    /** Renewals within so long go by one list: a node renews all its instances at a beat. */
+    public static final Duration TOGETHER = Duration.ofMillis(5);
+
+    private final NodeName self;
     private final Set<NodeName> voters;
     private final LeaseClaims claims;
     private final Optional<LeaseVoter> voter;
     private final Map<NodeName, Life> lives = new HashMap<>();
     private final Map<NodeName, Word> words = new HashMap<>();
-    private final Moment started;
+
     private Optional<Death> death = Optional.empty();
     private boolean curious;
+    private boolean waiting;
 
     /** A voter's newest word of all that it knows. */
-    private record Word(ListNumber list, LeaseAnswer.Told told, Moment heard) {}
+    private record Word(ListNumber list, LeaseAnswer.Told told) {}
 
     /** The present life of another member, and when it was first heard of. */
     private record Life(long number, Moment since) {}
@@ -65,8 +70,8 @@ public final class LeaseMember {
             Moment started,
             Duration longest,
             LeaseRules rules) {
+        this.self = self;
         this.voters = Set.copyOf(voters);
-        this.started = started;
         this.claims = new LeaseClaims(self, voters.size(), members.indexOf(self), life, rules);
         this.voter =
                 voters.contains(self)
@@ -80,33 +85,25 @@ public final class LeaseMember {
     }
 
     /**
-     * Claims an instance, or goes on holding it with this epoch and length. A claim is given up by
-     * itself after a quarter of a second, and begun again only by another call.
+     * Claims an instance, or renews it, by the next list. A claim is given up by itself after a
+     * quarter of a second, and begun again only by another call.
      *
-     * @param length of the lease; {@link #lengthFor} tells which one is needed
-     * @param every how often the list is repeated at least while this is in it
+     * @param length of the lease
      * @return false: the last claim was in vain, and it is too soon for another
      */
-    public boolean claim(
-            InstanceName instance, Epoch epoch, Duration length, Duration every, Moment now) {
-        claims.look(now);
+    public boolean claim(InstanceName instance, Epoch epoch, Duration length, Moment now) {
+        claims.look(instance, now);
         if (claims.restsUntil(instance, now).isPresent()) {
             return false;
         }
-        claims.claim(instance, epoch, length, every, now);
-        claims.hurry();
+        claims.claim(instance, epoch, length, now);
         return true;
     }
 
-    /** Returns when this process started. */
-    Moment started() {
-        return started;
-    }
-
     /**
-     * Has the voters asked with the next list what they know: for a member that has no vote.
+     * Has the voters asked what they know, with each list for as long as {@link #awaits} says.
      *
-     * @return that list's number
+     * @return the next list's number
      */
     ListNumber ask() {
         curious = true;
@@ -114,40 +111,65 @@ public final class LeaseMember {
         return claims.next();
     }
 
-    /** Returns whether enough voters have told what they knew at this list or later. */
-    boolean isTold(ListNumber list) {
-        long told = words.values().stream().filter(word -> !list.isAfter(word.list())).count();
-        return told >= LeaseRules.STANDARD.majority(voters.size());
+    /**
+     * Says what this node waits for: lists are repeated until it has come.
+     *
+     * @param word that the voters tell what they know
+     * @param votes that they answer a claim or a renewal
+     */
+    public void awaits(boolean word, boolean votes) {
+        curious = word;
+        waiting = votes;
+    }
+
+    /** Returns whether a voter gives its votes to this member's lists, as far as is known. */
+    public boolean isAnsweredBy(NodeName other) {
+        return claims.isAnsweredBy(other);
+    }
+
+    /** Returns the lease of another node whose renewals this member's own voter hears. */
+    Optional<Lease> renewed(InstanceName instance, Moment now) {
+        return voter.flatMap(own -> own.vote(instance))
+                .filter(vote -> vote.holder().isPresent() && vote.until().isAfter(now))
+                .filter(vote -> !vote.isOf(self))
+                .filter(vote -> death.filter(dead -> vote.isOf(dead.node())).isEmpty())
+                .map(vote -> new Lease(vote.holder(), vote.epoch(), vote.until().since(now)));
     }
 
     /**
-     * Returns the vote on an instance as this member's voter has it, or as the voters told last if
-     * it has none: one that is given counts before one that is free.
+     * Returns the lease by what the voters told at this list or later: it lasts until a majority of
+     * their votes is free. Empty if no majority has told.
      */
-    Optional<LeaseVote> vote(InstanceName instance) {
-        return voter.isPresent()
-                ? voter.get().vote(instance)
-                : words.values().stream()
-                        .flatMap(word -> said(word, instance).stream())
-                        .max(Comparator.comparing(LeaseVote::until));
+    Optional<Lease> told(InstanceName instance, ListNumber list) {
+        List<Lease> said =
+                words.values().stream()
+                        .filter(word -> !list.isAfter(word.list()))
+                        .map(word -> said(word, instance))
+                        .sorted(Comparator.comparing(Lease::left))
+                        .toList();
+        int majority = LeaseRules.STANDARD.majority(voters.size());
+        if (said.size() < majority) {
+            return Optional.empty();
+        }
+        if (!said.get(majority - 1).isFree()) {
+            return Optional.of(said.get(majority - 1));
+        }
+        // Of one tenure, that it was released is later news than that it ran out.
+        return said.stream()
+                .filter(Lease::isFree)
+                .max(
+                        Comparator.comparing(Lease::epoch)
+                                .thenComparing(lease -> lease.holder().isEmpty()));
     }
 
-    private static Optional<LeaseVote> said(Word word, InstanceName instance) {
-        return Optional.ofNullable(word.told().votes().get(instance))
-                .map(
-                        vote ->
-                                new LeaseVote(
-                                        vote.holder(),
-                                        new ListNumber(vote.life(), 0),
-                                        vote.epoch(),
-                                        vote.length(),
-                                        word.heard(),
-                                        word.heard().plus(vote.left())));
-    }
+    private Lease said(Word word, InstanceName instance) {
+        LeaseAnswer.Vote vote = word.told().votes().get(instance);
+        if (vote == null) {
+            return Lease.NONE;
+        }
 
-    /** Returns how long a lease must be for its holder to count on it for {@code right}. */
-    public static Duration lengthFor(Duration right) {
-        return LeaseRules.lengthFor(right);
+        boolean own = vote.holder().filter(self::equals).isPresent();
+        return new Lease(vote.holder(), vote.epoch(), own ? Duration.ZERO : vote.left());
     }
 
     /**
@@ -164,6 +186,11 @@ public final class LeaseMember {
      */
     void lapse(InstanceName instance) {
         claims.of(instance).ifPresent(LeaseClaim::lapse);
+    }
+
+    /** Returns whether a proof of this node's death has ended its right to this instance. */
+    boolean isTakenBack(InstanceName instance) {
+        return claims.of(instance).filter(LeaseClaim::isTakenBack).isPresent();
     }
 
     /** Returns whether this instance is in the list, held or not. */
@@ -205,20 +232,16 @@ public final class LeaseMember {
         }
     }
 
-    /** Has the list sent again soon, though nothing has changed. */
-    public void sayAgain() {
-        claims.hurry();
-    }
-
-    /** Takes note that a node lives. */
+    /** Takes note that a member is heard again: lists are repeated until it answers. */
     public void lives(NodeName node) {
+        claims.awaitAnswerOf(node);
         death = death.filter(d -> !d.node().equals(node));
     }
 
     /** Returns when {@link #list} is to be called next; empty: nothing needs to be said. */
     public Optional<Moment> due(Moment now) {
         claims.look(now);
-        Optional<Moment> list = claims.due(now, asks(now));
+        Optional<Moment> list = claims.due(now, waiting || asks(now));
         Optional<Moment> givesUp = claims.givesUp();
         return list.isPresent() && givesUp.isPresent()
                 ? Optional.of(Moment.earlier(list.get(), givesUp.get()))
@@ -240,7 +263,6 @@ public final class LeaseMember {
         Optional<LeaseList.Proof> proof =
                 death.map(d -> new LeaseList.Proof(d.node(), d.life(), now.since(d.asked())));
         LeaseList list = claims.list(before, proof, asks(now));
-        curious = false;
         voter.ifPresent(own -> answered(own.take(list, now), now));
         return list;
     }
@@ -248,7 +270,7 @@ public final class LeaseMember {
     /** Takes the list of another node, for this member's voter. */
     public LeaseAnswer take(LeaseList list, Moment now) {
         LeaseAnswer answer = voter.orElseThrow().take(list, now);
-        noteLives(now);
+        noteLives(answer.lives(), now);
         if (answer.verdict() == LeaseAnswer.Verdict.TAKEN) {
             claims.heard(list);
         }
@@ -261,36 +283,30 @@ public final class LeaseMember {
             return;
         }
         claims.answered(answer, now);
-        if (voter.isEmpty()) {
-            answer.told()
-                    .ifPresent(
-                            told ->
-                                    words.merge(
-                                            answer.voter(),
-                                            new Word(answer.list(), told, now),
-                                            (had, next) ->
-                                                    next.list().isAfter(had.list()) ? next : had));
-        }
+        answer.told()
+                .map(told -> new Word(answer.list(), told))
+                .ifPresent(
+                        word ->
+                                words.merge(
+                                        answer.voter(),
+                                        word,
+                                        (had, next) ->
+                                                next.list().isAfter(had.list()) ? next : had));
+        noteLives(answer.lives(), now);
         voter.ifPresent(
                 own -> {
                     own.liveAs(claims.life());
                     own.hear(answer, now);
                 });
-        noteLives(now);
     }
 
-    private void noteLives(Moment now) {
-        voter.ifPresent(
-                own ->
-                        own.lives()
-                                .forEach(
-                                        (node, life) ->
-                                                lives.merge(
-                                                        node,
-                                                        new Life(life, now),
-                                                        (had, next) ->
-                                                                next.number() > had.number()
-                                                                        ? next
-                                                                        : had)));
+    private void noteLives(Map<NodeName, Long> told, Moment now) {
+        told.forEach(
+                (node, life) -> {
+                    Life known = lives.get(node);
+                    if (known == null || life > known.number()) {
+                        lives.put(node, new Life(life, now));
+                    }
+                });
     }
 }

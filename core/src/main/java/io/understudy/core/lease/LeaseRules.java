@@ -35,16 +35,8 @@ class LeaseRules {
 
     /** MARGIN. The holder has stopped before the vote is free, by the slowest of clocks. */
     Duration right(Duration length) {
-        return length.minus(length.dividedBy(DRIFT)).minus(KILL);
-    }
-
-    /**
-     * Returns how long a lease must be whose holder is to count on it for {@code right}, in whole
-     * milliseconds.
-     */
-    static Duration lengthFor(Duration right) {
-        Duration exact = right.plus(KILL).multipliedBy(DRIFT).dividedBy(DRIFT - 1);
-        return Duration.ofMillis(exact.plusNanos(999_999).toMillis());
+        // For each entry of each answer: Duration divides by way of BigDecimal.
+        return length.minusNanos(length.toNanos() / DRIFT).minus(KILL);
     }
 
     /** IN_ORDER. A voter does nothing by a list that is older than one that it has seen. */

@@ -137,21 +137,18 @@ public final class LeaseVoter {
         return Optional.ofNullable(votes.get(instance));
     }
 
-    /** Returns the instances for which a node has this vote. */
-    public Set<InstanceName> heldBy(NodeName node) {
-        Set<InstanceName> held = new HashSet<>();
+    /**
+     * Returns the instances that this list would release: they are its node's and missing in it.
+     */
+    public Set<InstanceName> releasedBy(LeaseList list) {
+        Set<InstanceName> released = new HashSet<>();
         votes.forEach(
                 (instance, vote) -> {
-                    if (vote.isOf(node)) {
-                        held.add(instance);
+                    if (vote.isOf(list.node()) && !list.entries().containsKey(instance)) {
+                        released.add(instance);
                     }
                 });
-        return held;
-    }
-
-    /** Returns the present life of each member, as far as it is known here. */
-    Map<NodeName, Long> lives() {
-        return lives;
+        return released;
     }
 
     /**
@@ -173,7 +170,7 @@ public final class LeaseVoter {
         newest.merge(node, list.number(), ListNumber::later);
         heard.put(node, now);
         list.proof().ifPresent(proof -> believe(proof, now));
-        release(list, now);
+        releasedBy(list).forEach(gone -> votes.put(gone, votes.get(gone).released(now)));
         Map<InstanceName, Refused> refused = new HashMap<>();
         list.entries()
                 .forEach(
@@ -218,14 +215,6 @@ public final class LeaseVoter {
                                         && !rules.isFree(vote, now)
                                         && rules.isProvenOver(vote.list().life(), proof)
                                 ? vote.freed(now)
-                                : vote);
-    }
-
-    private void release(LeaseList list, Moment now) {
-        votes.replaceAll(
-                (instance, vote) ->
-                        vote.isOf(list.node()) && !list.entries().containsKey(instance)
-                                ? vote.released(now)
                                 : vote);
     }
 

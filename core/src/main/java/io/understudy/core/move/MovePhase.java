@@ -13,7 +13,7 @@ public enum MovePhase {
                     + " orderly move, until the old holder begins to stop"),
     FENCE(
             "until the old holder certainly serves no more (it has stopped in order, its lease is"
-                    + " over, or its processes are proven gone) and the lease store and the ledger"
+                    + " over, or its processes are proven gone) and the voters and the ledger"
                     + " have consented"),
     PROMOTE("until the databases take writes; none without a database"),
     ANNOUNCE(

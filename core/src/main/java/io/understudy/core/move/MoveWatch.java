@@ -2,6 +2,7 @@ package io.understudy.core.move;
 
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
+import io.understudy.core.lease.Lease;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
@@ -102,8 +103,10 @@ public final class MoveWatch {
         }
         if (before.phase() == Phase.STANDBY && after.phase() == Phase.CLAIMING) {
             claimed = now;
-            unchanged = before.recordSince();
-            free = before.record().filter(r -> r.holder().isPresent()).isEmpty();
+            unchanged = before.leaseSince();
+            free =
+                    before.lease().equals(Lease.NONE)
+                            || before.ledger().filter(LedgerEntry::parked).isPresent();
         }
         if (after.phase() == Phase.ACTIVATING && before.phase() == Phase.CLAIMING) {
             begin(settings, before, after, now);

@@ -5,7 +5,6 @@ import io.understudy.core.config.GroupFile;
 import io.understudy.core.config.PairShape;
 import io.understudy.core.config.Problem;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -173,15 +172,7 @@ public record PairPlan(
         if (present instanceof Map<?, ?> values) {
             values.forEach((key, value) -> all.put((String) key, value));
         } else if ("classic".equals(present)) {
-            Timers.CLASSIC
-                    .byKey()
-                    .forEach(
-                            (key, value) ->
-                                    all.put(
-                                            key,
-                                            key.equals(Timer.CHALLENGE_FACTOR)
-                                                    ? (Object) Double.valueOf(value)
-                                                    : value));
+            all.putAll(Timers.CLASSIC.byKey());
         }
         all.putAll(single);
         return all;

@@ -13,5 +13,10 @@ public enum Loss {
     /** Its host answers, and its server runs there and says nothing. */
     HANGING,
     /** Its host does not answer: it is off, or the network to it is cut. */
-    SILENT
+    SILENT;
+
+    /** Returns whether the member is not about to be heard by itself. */
+    public boolean isAway() {
+        return this == LATE || this == ENDED || this == SILENT;
+    }
 }

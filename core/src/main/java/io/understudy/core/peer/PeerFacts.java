@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param name the peer
  * @param contact what is known of its process
  * @param since when {@code contact} became so; for {@link Contact#GONE} the moment <em>before</em>
- *     the proof was asked for, from which a provisional lease may be counted
+ *     the proof was asked for, since which no voter may have heard it
  * @param lastBeat when its last heartbeat came; before the first, when it began to be waited for
  * @param meanResponse mean heartbeat response time of the last minute, if there were answers
  * @param jitter mean deviation of the response time (RFC 3550, section 6.4.1), likewise

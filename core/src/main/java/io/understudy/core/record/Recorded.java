@@ -46,8 +46,7 @@ public record Recorded(
             EnumSet.of(
                     EventKind.WAKE,
                     EventKind.LEASE_READ,
-                    EventKind.LEASE_WRITTEN,
-                    EventKind.LEASE_UNKNOWN,
+                    EventKind.LEASE_ANSWERED,
                     EventKind.LEDGER_READ,
                     EventKind.LEDGER_UNKNOWN,
                     EventKind.PEER_CONTACT,
@@ -58,7 +57,7 @@ public record Recorded(
     private static final Set<Class<? extends Effect>> ROUTINE_EFFECTS =
             Set.of(
                     Effect.ReadLease.class,
-                    Effect.WriteLease.class,
+                    Effect.HoldLease.class,
                     Effect.ReadLedger.class,
                     Effect.Guard.class,
                     Effect.Nudge.class);
@@ -72,14 +71,14 @@ public record Recorded(
 
     /**
      * Returns whether a decision is more than keeping watch: the phase, the contact with the peer
-     * or the store's answering changed, or something was asked for, begun, ended or told.
+     * or the voters' answering changed, or something was asked for, begun, ended or told.
      */
     public static boolean notable(Situation before, Event event, Decision decision) {
         Situation after = decision.situation();
         return !ROUTINE_EVENTS.contains(event.kind())
                 || before.phase() != after.phase()
                 || before.contact() != after.contact()
-                || before.storeAnswers() != after.storeAnswers()
+                || before.votersAnswer() != after.votersAnswer()
                 || decision.effects().stream()
                         .anyMatch(e -> !ROUTINE_EFFECTS.contains(e.getClass()));
     }

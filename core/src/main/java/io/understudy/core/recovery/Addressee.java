@@ -1,6 +1,5 @@
 package io.understudy.core.recovery;
 
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
@@ -29,12 +28,7 @@ public final class Addressee {
         }
         Optional<Phase> peer = situation.peer().map(Event.PeerReport::phase);
         boolean peerIdle = peer.filter(p -> p == Phase.STANDBY || p == Phase.STOPPED).isPresent();
-        boolean peerNamed =
-                situation
-                        .record()
-                        .flatMap(LeaseRecord::holder)
-                        .filter(settings.peer()::equals)
-                        .isPresent();
+        boolean peerNamed = situation.lease().isHeldBy(settings.peer());
         if (peerNamed && !peerIdle) {
             return settings.peer();
         }

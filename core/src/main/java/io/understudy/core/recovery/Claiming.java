@@ -1,13 +1,14 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
+import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
@@ -27,12 +28,10 @@ final class Claiming {
         if (s.stopAfterwards || s.phase == Phase.STOPPED) {
             found.add(Obstacle.STOPPING);
         }
-        if (!s.storeAnswers || !s.recordKnown) {
-            if (!provable(t) || !s.ledgerKnown) {
-                found.add(Obstacle.NO_MAJORITY);
-            }
+        if (!s.votersAnswer) {
+            found.add(Obstacle.NO_MAJORITY);
         }
-        if (!s.everRead || !t.rules.watched(s.started, s.recordRead, t.timers(), t.counted())) {
+        if (!s.everRead) {
             found.add(Obstacle.WATCHING);
         }
         if (!t.stepIdle()) {
@@ -92,48 +91,42 @@ final class Claiming {
 
     private static void turnObstacles(Turn t, Set<Obstacle> found) {
         Situation s = t.s;
-        boolean over = t.rules.mayChallenge(s.recordSince, s.recordRead, t.timers(), t.counted());
-        boolean asked = s.askedToClaim();
-        boolean held = s.record.flatMap(LeaseRecord::holder).isPresent();
-        if (held) {
-            if (holderLives(t)) {
-                found.add(Obstacle.HOLDER_LIVES);
-            }
-            boolean own = s.record.get().isHeldBy(t.self());
-            if (!own && !t.settings.automaticFailover() && !asked) {
-                found.add(Obstacle.MANUAL);
-            }
+        if (!s.lease.isFree()) {
+            found.add(Obstacle.HOLDER_LIVES);
+        }
+        if (s.askedToClaim() || t.settings.alone()) {
             return;
         }
-        boolean empty = s.record.isEmpty();
+        // The peer has not given the instance away: to take it is a failover.
+        Optional<LedgerEntry> peers =
+                s.ledger.filter(
+                        e ->
+                                e.writer().equals(t.peer())
+                                        && e.assigned().equals(t.peer())
+                                        && !e.parked());
+        boolean held = s.lease.isHeldBy(t.peer());
+        if ((held || peers.isPresent()) && !t.settings.automaticFailover()) {
+            found.add(Obstacle.MANUAL);
+        }
+        boolean lost = held || peers.filter(e -> !s.lease.epoch().isBefore(e.epoch())).isPresent();
         boolean mine =
-                t.settings.alone()
-                        || s.ledger
-                                .map(e -> e.assigned().equals(t.self()))
-                                .orElse(t.self().equals(t.settings.home()));
-        boolean waitedForPeer =
-                s.heardByMain()
-                        ? s.recordRead.since(s.recordSince).compareTo(t.timers().handOverLimit())
-                                >= 0
-                        : over;
-        if (empty && !over) {
-            found.add(Obstacle.HOLDER_LIVES);
-        } else if (!mine && !waitedForPeer && !asked) {
+                s.ledger.map(LedgerEntry::assigned).orElse(t.settings.home()).equals(t.self());
+        if (!mine && !lost && !t.reached(peersTurnEnds(t))) {
             found.add(Obstacle.PEERS_TURN);
         }
     }
 
-    /** Somebody holds the lease: it is not over, not let go, and its holder not proven gone. */
-    private static boolean holderLives(Turn t) {
-        Situation s = t.s;
-        if (s.record.isEmpty() || s.record.get().holder().isEmpty()) {
-            return false;
-        }
-        boolean proven = s.record.get().isHeldBy(t.peer()) && proofHolds(t);
-        boolean letGo = s.peerLetGo.filter(w -> t.rules.letGo(s.record.get(), w)).isPresent();
-        return !proven
-                && !letGo
-                && !t.rules.mayChallenge(s.recordSince, s.recordRead, t.timers(), t.counted());
+    /**
+     * Returns until when a free lease is left to the peer whose turn it is. After a power cut the
+     * nodes do not come back in the same second: one that is starting is waited for.
+     */
+    static Moment peersTurnEnds(Turn t) {
+        Timers timers = t.timers();
+        boolean starting = !t.s.everHeard && !t.s.peerAway;
+        return t.s.leaseSince.plus(
+                t.s.heardByMain()
+                        ? timers.handOverLimit()
+                        : starting ? timers.startLimit() : timers.lease());
     }
 
     private static boolean acceptsLoss(Turn t) {
@@ -144,40 +137,17 @@ final class Claiming {
         return !peerServes && t.s.request.filter(r -> r.claims() && r.acceptLoss()).isPresent();
     }
 
-    private static boolean provable(Turn t) {
-        return t.s.everRead
-                && t.s.record.filter(r -> r.isHeldBy(t.peer())).isPresent()
-                && proofHolds(t);
-    }
-
-    /** The peer's process is proven gone, lately enough for a provisional tenure to be of use. */
-    private static boolean proofHolds(Turn t) {
-        return t.s.contact == Contact.GONE
-                && !t.rules.leaseOver(
-                        t.now,
-                        t.rules.provisionalUntil(t.s.contactAsked, t.now, t.provisionalLength()),
-                        t.timers().leaseMargin().multipliedBy(2));
-    }
-
-    /** Claims if nothing is in the way. */
+    /** Claims if nothing is in the way, and no question to the voters is open. */
     static void consider(Turn t) {
         // The first is one of the obstacles: nearly always there, and quickly found.
-        if (holderLives(t) || !obstacles(t).isEmpty()) {
-            return;
-        }
-        boolean over =
-                t.rules.mayChallenge(t.s.recordSince, t.s.recordRead, t.timers(), t.counted());
-        boolean held = t.s.record.flatMap(LeaseRecord::holder).isPresent();
-        if (held && !over && provable(t)) {
-            claimOnProof(t);
-        } else if (t.leaseIdle() && t.s.recordKnown) {
+        if (t.s.lease.isFree() && t.leaseIdle() && obstacles(t).isEmpty()) {
             claim(t);
         }
     }
 
     /** Of all that is known, this node's own too: what it asked for in vain is not used again. */
     private static Epoch latest(Turn t) {
-        Epoch seen = t.s.record.map(LeaseRecord::epoch).orElse(Epoch.NONE);
+        Epoch seen = t.s.lease.epoch();
         Epoch kept = t.s.ledger.map(LedgerEntry::epoch).orElse(Epoch.NONE);
         return Epoch.later(Epoch.later(seen, kept), Epoch.later(t.s.promisedElsewhere, t.s.epoch));
     }
@@ -186,48 +156,26 @@ final class Claiming {
         t.s.phase = Phase.CLAIMING;
         t.s.held = false;
         t.s.granted = false;
-        t.s.provisional = false;
+
         t.s.epoch = t.rules.nextEpoch(latest(t));
         t.s.claimingSince = t.now;
         t.s.claimAcceptsLoss = acceptsLoss(t);
-        t.writeLease(LeaseRecord.claimed(t.self(), t.s.epoch, t.timers().lease()));
-    }
-
-    private static void claimOnProof(Turn t) {
-        t.s.phase = Phase.CLAIMING;
-        t.s.held = true;
-        t.s.granted = false;
-        t.s.provisional = true;
-        t.s.epoch = latest(t).provisional();
-        t.s.claimingSince = t.now;
-        t.s.claimAcceptsLoss = acceptsLoss(t);
-        t.s.heldLength = t.provisionalLength();
-        t.s.validUntil = t.rules.provisionalUntil(t.s.contactAsked, t.now, t.provisionalLength());
-        t.s.leaseDue = t.now;
-        t.s.ledgerDue = t.now;
-        t.tell(EventCode.PROVISIONAL);
-        t.add(new Effect.Guard(t.s.epoch, Optional.of(t.s.validUntil)));
+        t.holdLease();
     }
 
     /** While claiming: get the lease, then the ledger's consent. */
     static void duties(Turn t) {
-        if (t.s.stopAfterwards && (t.s.held || t.leaseIdle())) {
-            giveUp(t);
+        if (!t.s.held) {
             return;
         }
-        if (!t.s.held) {
-            if (t.leaseIdle() && !t.s.recordKnown && t.reached(t.s.leaseDue)) {
-                t.readLease();
-            }
+        if (t.s.stopAfterwards) {
+            // Nothing was begun, so nothing needs to be stopped.
+            Deactivation.release(t);
             return;
         }
         LeaseKeeping.renew(t);
-        boolean recorded =
-                t.s.provisional
-                        || t.s.record
-                                .filter(r -> r.isHeldBy(t.self()) && r.epoch().equals(t.s.epoch))
-                                .isPresent();
-        if (recorded && t.ledgerIdle() && t.reached(t.s.ledgerDue)) {
+        boolean listed = t.s.lease.epoch().equals(t.s.epoch);
+        if (listed && t.ledgerIdle() && t.reached(t.s.ledgerDue)) {
             if (t.s.granted) {
                 t.writeLedger(firstEntry(t));
             } else {
@@ -236,74 +184,30 @@ final class Claiming {
         }
     }
 
-    /** The node is stopping: nothing was begun, so nothing needs to be stopped. */
-    private static void giveUp(Turn t) {
+    /** The voters answered the claim, or a renewal while the ledger is being asked. */
+    static void answered(Turn t, LeaseOutcome outcome) {
         if (t.s.held) {
-            Deactivation.release(t);
-        } else {
-            standBy(t);
-        }
-    }
-
-    /** The lease store answered the claim, or a renewal while the ledger is being asked. */
-    static void leaseWritten(Turn t, boolean applied) {
-        if (t.s.held) {
-            LeaseKeeping.written(t, applied);
+            LeaseKeeping.renewed(t, outcome);
             return;
         }
-        Moment asked = t.s.leaseCall.orElseThrow().asked();
-        LeaseKeeping.written(t, applied);
-        if (applied) {
-            won(t, t.rules.validFrom(asked, t.now));
+        Situation.LeaseCall call = LeaseKeeping.answered(t, outcome);
+        if (outcome == LeaseOutcome.GIVEN) {
+            t.s.held = true;
+            t.s.ledgerDue = t.now;
+            t.tell(EventCode.LEASE_CLAIMED);
+            LeaseKeeping.given(t, call);
         } else {
-            standBy(t);
+            t.s.ledgerKnown = false;
+            LeaseKeeping.standBy(t);
         }
-    }
-
-    /** After an unanswered claim the record is read: it tells. */
-    static void leaseRead(Turn t, Optional<LeaseRecord> record) {
-        if (t.s.held) {
-            LeaseKeeping.observeAsHolder(t, record);
-            return;
-        }
-        LeaseKeeping.observe(t, record);
-        boolean mine =
-                record.filter(r -> r.isHeldBy(t.self()) && r.epoch().equals(t.s.epoch)).isPresent();
-        if (mine) {
-            t.s.leaseDue = t.now;
-            won(t, t.s.claimingSince);
-        } else {
-            standBy(t);
-        }
-    }
-
-    private static void won(Turn t, Moment from) {
-        t.s.held = true;
-        t.s.heldLength = t.s.record.orElseThrow().length();
-        t.s.validUntil = from.plus(t.s.heldLength);
-        t.s.ledgerDue = t.now;
-        t.tell(EventCode.LEASE_CLAIMED);
-        t.add(new Effect.Guard(t.s.epoch, Optional.of(t.s.validUntil)));
-        t.add(new Effect.LeadHere());
-    }
-
-    private static void standBy(Turn t) {
-        t.s.phase = Phase.STANDBY;
-        t.s.held = false;
-        t.s.ledgerKnown = false;
-        t.s.leaseDue = t.now;
     }
 
     /** The ledger answered the claim: now it is certain what this tenure may do. */
     static void claimed(Turn t, Ledger.Claim claim) {
         if (!claim.granted() && t.rules.mustBeGranted()) {
             t.s.promisedElsewhere = Epoch.later(t.s.promisedElsewhere, claim.promised());
-            if (t.s.provisional) {
-                LeaseKeeping.lose(t, "the ledger has promised epoch " + claim.promised());
-            } else {
-                t.s.epoch = t.rules.nextEpoch(latest(t));
-                t.s.leaseDue = t.now;
-            }
+            t.s.epoch = t.rules.nextEpoch(latest(t));
+            t.s.leaseDue = t.now;
             return;
         }
         t.learn(claim.newest());

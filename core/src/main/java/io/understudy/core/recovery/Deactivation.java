@@ -1,7 +1,6 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseFacts;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -170,31 +169,13 @@ final class Deactivation {
 
     /** Nothing serves here any more; give the lease back. */
     static void release(Turn t) {
-        t.s.phase = Phase.RELEASING;
-        t.s.leaseDue = t.now;
-    }
-
-    static void releasing(Turn t) {
-        boolean ours = t.s.record.filter(r -> r.isHeldBy(t.self())).isPresent();
-        if (t.s.recordKnown && t.leaseIdle() && !ours) {
-            done(t);
-        } else if (t.leaseIdle() && t.reached(t.s.leaseDue)) {
-            if (t.s.recordKnown) {
-                t.writeLease(t.s.record.map(LeaseRecord::released).orElseThrow());
-            } else {
-                t.readLease();
-            }
-        }
-    }
-
-    private static void done(Turn t) {
         boolean moved = t.s.move.isPresent();
         LeaseKeeping.endTenure(t);
+        LeaseKeeping.standBy(t);
         t.add(new Effect.Nudge());
-        t.s.phase = Phase.STANDBY;
         // What it has just written itself it need not read while the other node takes over.
         t.s.ledgerKnown = moved;
-        t.s.ledgerDue = t.s.leaseDue;
+        t.s.ledgerDue = t.now.plus(t.timers().renewEvery());
         if (!moved) {
             t.conclude(Optional.of(Refusal.NOT_IN_SYNC));
         }

@@ -1,23 +1,31 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.time.Moment;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * What the shell is to do. Effects of one decision are begun in their order; none blocks the
- * decision thread; each call of a store and each step is answered by exactly one event.
+ * decision thread; each question to voters or ledger and each step is answered by exactly one
+ * event.
  */
 public sealed interface Effect {
 
-    /** Read the lease record; answered by LeaseRead or LeaseUnknown. */
+    /** Read the lease; answered by LeaseRead. */
     record ReadLease() implements Effect {}
 
-    /** Compare and set the lease record; answered by LeaseWritten or LeaseUnknown. */
-    record WriteLease(Optional<LeaseRecord> expected, LeaseRecord next) implements Effect {}
+    /**
+     * Claim the lease or renew it; answered by LeaseAnswered.
+     *
+     * @param length for how long each voter is to give its vote
+     */
+    record HoldLease(Epoch epoch, Duration length) implements Effect {}
+
+    /** Give the lease back or the claim up: nothing of the instance serves here. No answer. */
+    record ReleaseLease() implements Effect {}
 
     /** Read the ledger; answered by LedgerRead or LedgerUnknown. */
     record ReadLedger() implements Effect {}
@@ -41,11 +49,8 @@ public sealed interface Effect {
      */
     record Execute(long ticket, Step step, Epoch epoch) implements Effect {}
 
-    /** Let the peers know at once that the lease record changed. */
+    /** Let the peers know at once that the lease has changed hands. */
     record Nudge() implements Effect {}
-
-    /** Bring the lease store's leadership to this node, so that losing another costs nothing. */
-    record LeadHere() implements Effect {}
 
     /** Add a line to the event log. */
     record Tell(EventCode code, Map<String, String> details) implements Effect {

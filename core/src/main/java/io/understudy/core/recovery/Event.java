@@ -1,11 +1,10 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseFacts;
-import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
-import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
@@ -27,30 +26,19 @@ public sealed interface Event {
     /**
      * A deadline came due.
      *
-     * @param nudged true if somebody hinted that the lease record changed: read it now
+     * @param nudged true if the lease may have changed hands: read it now
      */
     record Wake(boolean nudged) implements Event {}
 
     /**
      * The answer to {@link Effect.ReadLease}.
      *
-     * @param since since when this process has known that the store shows this, or was being asked
-     *     to: of a record that it was being written, of none that there is none; empty if it learnt
-     *     of it by this answer
+     * @param lease empty if two voters did not answer
      */
-    record LeaseRead(Optional<LeaseRecord> record, Optional<Moment> since) implements Event {
+    record LeaseRead(Optional<Lease> lease) implements Event {}
 
-        /** Known from this answer only. */
-        public LeaseRead(Optional<LeaseRecord> record) {
-            this(record, Optional.empty());
-        }
-    }
-
-    /** The answer to {@link Effect.WriteLease}. */
-    record LeaseWritten(boolean applied) implements Event {}
-
-    /** No answer to a call of the lease store. */
-    record LeaseUnknown(String why) implements Event {}
+    /** The answer to {@link Effect.HoldLease}. */
+    record LeaseAnswered(LeaseOutcome outcome) implements Event {}
 
     /** The answer to {@link Effect.ReadLedger}. */
     record LedgerRead(Optional<LedgerEntry> newest) implements Event {}
@@ -67,22 +55,19 @@ public sealed interface Event {
     /**
      * Contact with the peer changed.
      *
-     * @param asked for {@link Contact#GONE}: the moment before the proof was asked for
      * @param mainLost whether it is heard by the direct link only
      * @param shifting whether one of two paths to it was doubted or lost just now, so that what
      *     went by it moves to the other
      */
-    record PeerContact(Contact contact, Moment asked, boolean mainLost, boolean shifting)
-            implements Event {
+    record PeerContact(Contact contact, boolean mainLost, boolean shifting) implements Event {
         /** For a peer that is heard by the network of the leases, if it is heard. */
-        public PeerContact(Contact contact, Moment asked) {
-            this(contact, asked, false, false);
+        public PeerContact(Contact contact) {
+            this(contact, false, false);
         }
 
         /** Refuses nulls. */
         public PeerContact {
             Objects.requireNonNull(contact, "contact");
-            Objects.requireNonNull(asked, "asked");
         }
     }
 
@@ -104,20 +89,11 @@ public sealed interface Event {
     }
 
     /**
-     * The peer said that nothing of the instance runs there, and that it will never again serve by
-     * a lease of that epoch or an earlier one, although the record may still name it: it lost the
-     * store, not us.
+     * The peer that is not heard is found to be away, or no longer.
      *
-     * @param node who said so
-     * @param epoch of its last tenure
+     * @param away true: its host is off, or nothing starts there; false: it may be heard soon
      */
-    record PeerLetGo(NodeName node, Epoch epoch) implements Event {
-        /** Refuses nulls. */
-        public PeerLetGo {
-            Objects.requireNonNull(node, "node");
-            Objects.requireNonNull(epoch, "epoch");
-        }
-    }
+    record PeerAway(boolean away) implements Event {}
 
     /** All services of the instance on this node, as observed now. */
     record Services(List<ServiceFacts> facts) implements Event {

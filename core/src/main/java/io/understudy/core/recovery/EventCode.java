@@ -22,10 +22,7 @@ public enum EventCode {
     LEASE_CLAIMED(Severity.INFO),
     /** The lease ran out or was lost; everything here was stopped. */
     LEASE_LOST(Severity.ALARM),
-    /** Serves on proof of the peer's death, before the lease store confirmed. */
-    PROVISIONAL(Severity.WARNING),
-    /** The lease store confirmed a provisional tenure. */
-    CONFIRMED(Severity.INFO),
+
     /** Goes on without a standby in sync. */
     UNPROTECTED(Severity.ALARM),
     /** A voter is missing: only the active node counts, so that it may go on. */

@@ -8,14 +8,12 @@ import java.util.stream.Stream;
 public enum EventKind {
     /** The recovery manager begins with this instance. */
     START(Event.Start.class),
-    /** A deadline came due, or somebody hinted that the lease record changed. */
+    /** A deadline came due, or the lease may have changed hands. */
     WAKE(Event.Wake.class),
-    /** The lease record was read. */
+    /** The lease was read, or two voters did not answer. */
     LEASE_READ(Event.LeaseRead.class),
-    /** A compare-and-set of the lease record was answered. */
-    LEASE_WRITTEN(Event.LeaseWritten.class),
-    /** The lease store did not answer; a write's outcome is unknown. */
-    LEASE_UNKNOWN(Event.LeaseUnknown.class),
+    /** A claim or a renewal has its outcome. */
+    LEASE_ANSWERED(Event.LeaseAnswered.class),
     /** The ledger answered a plain read. */
     LEDGER_READ(Event.LedgerRead.class),
     /** The ledger answered a claim. */
@@ -28,8 +26,8 @@ public enum EventKind {
     PEER_CONTACT(Event.PeerContact.class),
     /** The peer told about itself. */
     PEER_REPORT(Event.PeerReport.class),
-    /** The peer said that what it held is over. */
-    PEER_LET_GO(Event.PeerLetGo.class),
+    /** The peer that is not heard is found to be away, or no longer. */
+    PEER_AWAY(Event.PeerAway.class),
     /** Services were observed. */
     SERVICES(Event.Services.class),
     /** Databases were observed. */

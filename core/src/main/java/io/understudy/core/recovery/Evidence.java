@@ -1,7 +1,7 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseFacts;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.peer.Contact;
@@ -22,12 +22,11 @@ import java.util.Set;
  * @param settings by what it decides
  * @param phase where the node is with the instance
  * @param contact the contact with the peer
- * @param storeAnswers whether the lease store answered last time
- * @param record the lease record as last read
+ * @param votersAnswer whether two voters answered last time
+ * @param lease as last read
  * @param everRead whether it was ever read
- * @param recordAge how long it has been seen unchanged
+ * @param leaseAge how long ago it was renewed, or how long it has been seen unchanged
  * @param held whether this node holds a right to serve
- * @param provisional whether that rests on proof only
  * @param beyond whether it serves beyond its lease, as by the record only it may
  * @param leaseLeft how long it may serve, while it holds the lease
  * @param tenureAge how long ago the present tenure was claimed, while it holds the lease
@@ -50,12 +49,11 @@ public record Evidence(
         Settings settings,
         Phase phase,
         Contact contact,
-        boolean storeAnswers,
-        Optional<LeaseRecord> record,
+        boolean votersAnswer,
+        Lease lease,
         boolean everRead,
-        Duration recordAge,
+        Duration leaseAge,
         boolean held,
-        boolean provisional,
         boolean beyond,
         Optional<Duration> leaseLeft,
         Optional<Duration> tenureAge,
@@ -81,12 +79,11 @@ public record Evidence(
                 settings,
                 s.phase,
                 s.contact,
-                s.storeAnswers,
-                s.record,
+                s.votersAnswer,
+                s.lease,
                 s.everRead,
-                now.since(s.recordSince),
+                now.since(s.leaseSince),
                 s.held,
-                s.provisional,
                 s.beyondLease(),
                 s.held ? Optional.of(until(s.validUntil, now)) : Optional.empty(),
                 s.held ? Optional.of(now.since(s.claimingSince)) : Optional.empty(),
@@ -94,7 +91,7 @@ public record Evidence(
                 s.ledger,
                 s.ledgerKnown,
                 s.phase.holdsLease() ? Set.of() : Set.copyOf(Claiming.obstacles(t)),
-                left(settings, s, now),
+                left(t),
                 active ? Active.refusal(t) : Optional.empty(),
                 s.homeReadySince.map(now::since),
                 s.replication,
@@ -105,16 +102,12 @@ public record Evidence(
                 s.running.map(Situation.Running::step));
     }
 
-    private static Map<Obstacle, Duration> left(Settings settings, Situation s, Moment now) {
+    private static Map<Obstacle, Duration> left(Turn t) {
         Map<Obstacle, Duration> left = new EnumMap<>(Obstacle.class);
-        Duration wait = settings.timers().challengeWait();
-        left.put(Obstacle.WATCHING, until(s.started.plus(wait), now));
-        left.put(Obstacle.HOLDER_LIVES, until(s.recordSince.plus(wait), now));
-        left.put(
-                Obstacle.PEERS_TURN,
-                until(s.recordSince.plus(settings.timers().handOverLimit()), now));
-        s.hold.ifPresent(h -> left.put(Obstacle.HELD, until(h.until(), now)));
-        retry(settings, s, now).ifPresent(d -> left.put(Obstacle.FAILED_HERE, d));
+        left.put(Obstacle.HOLDER_LIVES, until(t.s.leaseRead.plus(t.s.lease.left()), t.now));
+        left.put(Obstacle.PEERS_TURN, until(Claiming.peersTurnEnds(t), t.now));
+        t.s.hold.ifPresent(h -> left.put(Obstacle.HELD, until(h.until(), t.now)));
+        retry(t.settings, t.s, t.now).ifPresent(d -> left.put(Obstacle.FAILED_HERE, d));
         return left;
     }
 

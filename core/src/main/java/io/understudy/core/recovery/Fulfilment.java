@@ -35,7 +35,7 @@ final class Fulfilment {
     /** Services and databases are stopped on one node and started on the other, one by one. */
     private static Duration limit(Timers timers) {
         Duration steps = timers.stopLimit().plus(timers.startLimit()).multipliedBy(2);
-        Duration whole = steps.plus(timers.handOverLimit()).plus(timers.challengeWait());
+        Duration whole = steps.plus(timers.handOverLimit()).plus(timers.lease());
         return whole.compareTo(LEAST) > 0 ? whole : LEAST;
     }
 
@@ -132,7 +132,7 @@ final class Fulfilment {
             return;
         }
         Event.PeerReport peer = t.s.peer.get();
-        boolean holds = t.s.record.filter(r -> r.isHeldBy(t.peer())).isPresent();
+        boolean holds = t.s.lease.isHeldBy(t.peer());
         if (holds && peer.phase() == Phase.ACTIVE && !peer.failed()) {
             t.conclude(Optional.empty());
         } else if (peer.failed() && (peer.phase() == Phase.ACTIVE || givenBack(peer, holds))) {

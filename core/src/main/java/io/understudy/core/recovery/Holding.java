@@ -2,7 +2,6 @@ package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,7 +38,7 @@ final class Holding {
 
     /** Both nodes know; the holder tells, or the home node where nobody holds. */
     private static void tell(Turn t, EventCode code) {
-        boolean nobody = t.s.record.flatMap(LeaseRecord::holder).isEmpty();
+        boolean nobody = t.s.lease.holder().isEmpty();
         if (t.s.held || nobody && t.self().equals(t.settings.home())) {
             t.tell(code, Map.of("node", t.self().value()));
         }

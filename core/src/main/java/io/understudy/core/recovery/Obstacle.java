@@ -12,9 +12,9 @@ public enum Obstacle {
     STOPPING,
     /** No majority of the voters answers. */
     NO_MAJORITY,
-    /** Since the start the record has not been watched for long enough. */
+    /** The lease has not been read since the start. */
     WATCHING,
-    /** The ledger has not been read since the record changed hands. */
+    /** The ledger has not been read since the lease changed hands. */
     LEDGER_UNKNOWN,
     /** Another step runs on this node's copy. */
     COPY_BUSY,

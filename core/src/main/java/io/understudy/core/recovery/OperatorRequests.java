@@ -76,9 +76,7 @@ final class OperatorRequests {
 
     static void whileStandby(Turn t, Event.Operator asked) {
         boolean peerServes =
-                t.s.record.filter(r -> r.isHeldBy(t.peer())).isPresent()
-                        && t.s.heardByMain()
-                        && !t.rules.mayChallenge(t.s.recordSince, t.now, t.timers(), t.counted());
+                t.s.lease.isHeldBy(t.peer()) && t.s.heardByMain() && !t.s.lease.isFree();
         boolean copying = t.s.request.filter(r -> r.action() == OperatorAction.RESYNC).isPresent();
         if (Holding.handsOff(t)) {
             refuse(t, asked, Refusal.HELD);
@@ -91,7 +89,7 @@ final class OperatorRequests {
             resync(t, asked);
         } else if (peerServes) {
             refuse(t, asked, Refusal.HOLDER_LIVES);
-        } else if (!t.s.storeAnswers) {
+        } else if (!t.s.votersAnswer) {
             refuse(t, asked, Refusal.NO_MAJORITY);
         } else if (pinned(t) && !asked.acceptLoss()) {
             refuse(t, asked, Refusal.PINNED);
@@ -104,7 +102,7 @@ final class OperatorRequests {
     }
 
     private static void resync(Turn t, Event.Operator asked) {
-        boolean served = t.s.record.filter(r -> r.isHeldBy(t.peer())).isPresent();
+        boolean served = t.s.lease.isHeldBy(t.peer());
         if (!t.settings.data().present() || t.s.contact != Contact.HEARD || !served) {
             refuse(t, asked, noCopyToMake(t));
         } else {

@@ -12,8 +12,7 @@ public enum Phase {
     ACTIVE,
     /** Holds the lease; services and database are being stopped in order. */
     DEACTIVATING,
-    /** Has stopped everything; the lease is being given back. */
-    RELEASING,
+
     /** Has lost the lease or must not wait: everything is being killed. */
     KILLING,
     /** Takes no part any more: the node is going down. */
@@ -21,6 +20,6 @@ public enum Phase {
 
     /** Returns whether the node counts on a lease in this phase. */
     public boolean holdsLease() {
-        return this == ACTIVATING || this == ACTIVE || this == DEACTIVATING || this == RELEASING;
+        return this == ACTIVATING || this == ACTIVE || this == DEACTIVATING;
     }
 }

@@ -113,16 +113,8 @@ final class Pinning {
         return t.settings.goesOn()
                 && t.s.phase == Phase.ACTIVE
                 && t.s.granted
-                && !t.s.provisional
                 && !t.s.stopAfterwards
-                && !anotherHolds(t)
                 && t.rules.goesOn(pinned(t));
-    }
-
-    private static boolean anotherHolds(Turn t) {
-        return t.s.record
-                .filter(r -> !(r.isHeldBy(t.self()) && r.epoch().equals(t.s.epoch)))
-                .isPresent();
     }
 
     /** Extends the right by one lease, in good time before it ends: once ended it is lost. */
@@ -130,7 +122,7 @@ final class Pinning {
         if (!mayGoOn(t) || !t.reached(due(t))) {
             return;
         }
-        t.s.validUntil = t.now.plus(t.s.heldLength);
+        t.s.validUntil = t.now.plus(t.s.right);
         if (!t.s.beyond) {
             t.s.beyond = true;
             t.tell(EventCode.GOES_ON);
@@ -139,9 +131,9 @@ final class Pinning {
         t.wakeBy(due(t));
     }
 
-    /** With three fifths left: the margin, at most a half, may change with the timers meanwhile. */
+    /** With two fifths left: a renewal that is only a little late is waited for. */
     private static Moment due(Turn t) {
-        return t.s.validUntil.minus(Duration.ofNanos(t.s.heldLength.toNanos() / 5 * 3));
+        return t.s.validUntil.minus(Duration.ofNanos(t.s.right.toNanos() / 5 * 2));
     }
 
     static void renewed(Turn t) {
@@ -153,12 +145,12 @@ final class Pinning {
     }
 
     /**
-     * A store that was formed anew knows nobody. Who served beyond its lease writes its record
-     * there only after the ledger, asked since, has taken an entry of its epoch: then nobody has
-     * begun a later tenure.
+     * Votes do not tell who had them meanwhile. A holder that served beyond its lease counts on
+     * them again only after the ledger, asked since, has taken an entry of its epoch: then no later
+     * tenure has begun. One that is stopping needs them for that alone.
      */
     static boolean consented(Turn t) {
-        if (!t.s.beyond || t.s.consented) {
+        if (!t.s.beyond || t.s.consented || t.s.phase != Phase.ACTIVE) {
             return true;
         }
         if (t.ledgerIdle() && t.reached(t.s.ledgerDue)) {

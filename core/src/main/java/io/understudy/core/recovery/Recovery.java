@@ -1,7 +1,9 @@
 package io.understudy.core.recovery;
 
+import io.understudy.core.lease.Lease;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +70,7 @@ public final class Recovery {
                 case ACTIVATING -> Activation.duties(t);
                 case ACTIVE -> Active.duties(t);
                 case DEACTIVATING -> Deactivation.duties(t);
-                case RELEASING -> Deactivation.releasing(t);
+
                 case KILLING -> LeaseKeeping.watch(t);
                 case STOPPED -> {
                     // Takes no part any more.
@@ -84,10 +86,8 @@ public final class Recovery {
     public boolean wouldReplaceHolder(Situation situation, Moment now) {
         Situation supposed = situation.copy();
         supposed.contact = Contact.GONE;
-        supposed.contactAsked = now;
-        boolean held =
-                supposed.phase == Phase.STANDBY
-                        && supposed.record.filter(r -> r.isHeldBy(settings.peer())).isPresent();
+        supposed.lease = new Lease(supposed.lease.holder(), supposed.lease.epoch(), Duration.ZERO);
+        boolean held = supposed.phase == Phase.STANDBY && supposed.lease.isHeldBy(settings.peer());
         return held && Claiming.obstacles(new Turn(settings, rules, supposed, now)).isEmpty();
     }
 

@@ -155,7 +155,7 @@ final class ReplicationKeeping {
      * since then.
      */
     static boolean renewedSince(Turn t, Moment since) {
-        return !t.s.beyond && !t.s.validUntil.isBefore(since.plus(t.s.heldLength));
+        return !t.s.beyond && !t.s.validUntil.isBefore(since.plus(t.s.right));
     }
 
     private static void record(Turn t, Set<NodeName> inSync) {

@@ -1,12 +1,9 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
-import io.understudy.core.timing.Timers;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -18,44 +15,14 @@ class Rules {
     /** The rules as they are. */
     static final Rules STANDARD = new Rules();
 
-    /** R1. A renewal counts from before it was asked for: the store may have applied it then. */
+    /** R1. A renewal counts from before it was asked for: a voter may have given its vote then. */
     Moment validFrom(Moment asked, Moment answered) {
         return asked;
     }
 
-    /** R2. The holder stops serving a margin before its lease can have ended for others. */
-    boolean leaseOver(Moment now, Moment validUntil, Duration margin) {
-        return !now.isBefore(validUntil.minus(margin));
-    }
-
-    /**
-     * R3. A record may be challenged only when a read that was asked for long enough after the
-     * record was first seen still shows it: longer than any holder can count on it.
-     */
-    boolean mayChallenge(Moment firstSeen, Moment asked, Timers timers, Duration counted) {
-        return asked.since(firstSeen).compareTo(timers.challengeWait(counted(counted))) >= 0;
-    }
-
-    /**
-     * Of R3: a record counts as seen since its holder said that it was about to write it, for the
-     * holder counts on it from before that. An instance without a record counts as seen so since
-     * this life of the store was first seen here: who holds one from an earlier life, before a
-     * reset, renewed it before that. What an earlier process knew counts for nothing.
-     */
-    Moment seenSince(Optional<Moment> known, Moment started, Moment now) {
-        return known.filter(k -> k.isBefore(now))
-                .map(k -> k.isBefore(started) ? started : k)
-                .orElse(now);
-    }
-
-    /** R4. After a start nobody claims before a provisional tenure of the peer must be over. */
-    boolean watched(Moment started, Moment asked, Timers timers, Duration counted) {
-        return asked.since(started).compareTo(timers.challengeWait(counted(counted))) >= 0;
-    }
-
-    /** R17. Whoever waits, waits for as long as the holder counts on, whatever its own timers. */
-    Duration counted(Duration byHolder) {
-        return byHolder;
+    /** R2. The holder stops serving when its right ends, a margin before the votes are free. */
+    boolean leaseOver(Moment now, Moment validUntil) {
+        return !now.isBefore(validUntil);
     }
 
     /** R5. Only a copy that holds everything acknowledged may become the primary. */
@@ -86,15 +53,6 @@ class Rules {
     /** R10. Each change of holder raises the epoch. */
     Epoch nextEpoch(Epoch latest) {
         return latest.next();
-    }
-
-    /**
-     * R11. A provisional tenure ends one lease after the latest proof was asked for, unless
-     * confirmed; of the dead holder's leases, if they were shorter, for its next life waits for no
-     * longer.
-     */
-    Moment provisionalUntil(Moment proofAsked, Moment now, Duration length) {
-        return proofAsked.plus(length);
     }
 
     /** R12. Before the lease is given back, services and databases have been stopped. */
@@ -130,14 +88,6 @@ class Rules {
         return true;
     }
 
-    /**
-     * R20. Whoever lets go of a tenure by its own word has let go of that one and of earlier ones,
-     * not of what it may have been granted since.
-     */
-    boolean letGo(LeaseRecord record, Event.PeerLetGo word) {
-        return record.isHeldBy(word.node()) && !word.epoch().isBefore(record.epoch());
-    }
-
     /** R21. Without a majority only a holder goes on beside which nobody may serve. */
     boolean goesOn(boolean pinned) {
         return pinned;
@@ -157,11 +107,6 @@ class Rules {
 
     /** R24. Who alone may serve is on record also for an instance without a database. */
     boolean pinCountsWithoutData() {
-        return true;
-    }
-
-    /** R13. A lease that another tenure has taken is lost, whatever the clock says. */
-    boolean yieldsToAnother() {
         return true;
     }
 }

@@ -2,7 +2,7 @@ package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
@@ -22,12 +22,12 @@ import java.util.Set;
  */
 public final class Situation implements Cloneable {
 
-    /** A call of the lease store that has not been answered; there is at most one. */
-    record LeaseCall(Moment asked, Optional<LeaseRecord> expected, Optional<LeaseRecord> next) {
-        boolean isRead() {
-            return next.isEmpty();
-        }
-    }
+    /**
+     * A question to the voters that has not been answered; there is at most one.
+     *
+     * @param right for how long this node may serve if it is given what it asks; zero for a read
+     */
+    record LeaseCall(Moment asked, Epoch epoch, Duration right) {}
 
     /** What the ledger was asked and has not answered; there is at most one. */
     record LedgerCall(Moment asked, Optional<Epoch> claim, Optional<LedgerEntry> entry) {}
@@ -51,27 +51,22 @@ public final class Situation implements Cloneable {
 
     // The lease, as read.
     boolean everRead;
-    boolean recordKnown;
-    Optional<LeaseRecord> record = Optional.empty();
-    Moment recordSince;
-    Moment recordRead;
-    boolean writesTold;
-    Duration lastLength = Duration.ZERO;
+    Lease lease = Lease.NONE;
+    Moment leaseSince;
+    Moment leaseRead;
     Optional<LeaseCall> leaseCall = Optional.empty();
     Moment leaseDue;
-    boolean storeAnswers;
-
+    boolean votersAnswer;
     // This node's tenure.
     Epoch epoch = Epoch.NONE;
     boolean held;
     boolean granted;
-    boolean provisional;
     boolean fresh;
     Set<NodeName> inSyncBefore = Set.of();
     boolean beyond;
     boolean consented;
     Moment validUntil;
-    Duration heldLength = Duration.ZERO;
+    Duration right = Duration.ZERO;
     Moment claimingSince;
     boolean claimAcceptsLoss;
     Epoch promisedElsewhere = Epoch.NONE;
@@ -93,10 +88,10 @@ public final class Situation implements Cloneable {
     Contact contact = Contact.SILENT;
     boolean mainLost;
     Optional<Moment> shiftedAt = Optional.empty();
-    Moment contactAsked;
+    boolean peerAway;
     boolean everHeard;
     Optional<Event.PeerReport> peer = Optional.empty();
-    Optional<Event.PeerLetGo> peerLetGo = Optional.empty();
+
     List<ServiceFacts> services = List.of();
     boolean servicesOfBefore;
     List<DatabaseFacts> databases = List.of();
@@ -128,14 +123,14 @@ public final class Situation implements Cloneable {
 
     Situation(Moment now) {
         started = now;
-        recordSince = now;
-        recordRead = now;
+        leaseSince = now;
+        leaseRead = now;
         leaseDue = now;
         ledgerDue = now;
         ledgerAsked = now;
         validUntil = now;
         claimingSince = now;
-        contactAsked = now;
+
         followDue = now;
         mendDue = now;
         againDue = now;
@@ -200,21 +195,9 @@ public final class Situation implements Cloneable {
         return validUntil;
     }
 
-    /**
-     * Returns the tenure that is over here although the record, as last known, names this node: the
-     * store did not hear of its end. Nothing of it runs, and nothing will. Empty if there is none.
-     * A later one that was only asked for is not among them: it was never there to be let go of.
-     */
-    public Optional<Epoch> letGo(NodeName self) {
-        return phase == Phase.STANDBY && !held
-                ? record.filter(r -> r.isHeldBy(self) && !epoch.isBefore(r.epoch()))
-                        .map(LeaseRecord::epoch)
-                : Optional.empty();
-    }
-
-    /** Returns whether the present tenure rests on proof of the peer's death only. */
-    public boolean provisional() {
-        return provisional;
+    /** Returns whether the peer is away, as this node was told. */
+    public boolean peerAway() {
+        return peerAway;
     }
 
     /** Returns whether a voter is missing, as this node was told. */
@@ -227,19 +210,19 @@ public final class Situation implements Cloneable {
         return held && beyond;
     }
 
-    /** Returns the lease record as last read, empty if there is none or it was never read. */
-    public Optional<LeaseRecord> record() {
-        return record;
+    /** Returns the lease as last read or given. */
+    public Lease lease() {
+        return lease;
     }
 
-    /** Returns since when the lease record has been seen as it is. */
-    public Moment recordSince() {
-        return recordSince;
+    /** Returns when the lease was last renewed, or since when it has been seen as it is. */
+    public Moment leaseSince() {
+        return leaseSince;
     }
 
-    /** Returns whether the lease store answered the last call. */
-    public boolean storeAnswers() {
-        return storeAnswers;
+    /** Returns whether two voters answered the last question. */
+    public boolean votersAnswer() {
+        return votersAnswer;
     }
 
     /** Returns the ledger's newest entry as far as this node knows. */

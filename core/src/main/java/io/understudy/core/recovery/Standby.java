@@ -2,7 +2,6 @@ package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
@@ -65,8 +64,8 @@ final class Standby {
 
     /** A copy that has followed a later tenure than this node's own refuses the older number. */
     private static Epoch latestKnown(Turn t) {
-        Epoch recorded = t.s.record.map(LeaseRecord::epoch).orElse(Epoch.NONE);
-        return Epoch.later(Epoch.later(t.s.epoch, t.s.followed), recorded);
+
+        return Epoch.later(Epoch.later(t.s.epoch, t.s.followed), t.s.lease.epoch());
     }
 
     static void stopped(Turn t) {
@@ -120,24 +119,27 @@ final class Standby {
         if (t.s.unfit()) {
             return;
         }
-        Optional<LeaseRecord> tenure = t.s.record.filter(r -> r.isHeldBy(t.peer()));
+
         boolean peerPrimary =
                 t.s.contact == Contact.HEARD
                         && t.s.peer.filter(Event.PeerReport::databasePrimary).isPresent();
         if (!peerPrimary) {
             t.s.peerPrimarySince = Optional.empty();
         }
-        if (tenure.isEmpty() || !peerPrimary || !t.reached(t.s.followDue) || comesUp(t)) {
+        if (!t.s.lease.isHeldBy(t.peer())
+                || !peerPrimary
+                || !t.reached(t.s.followDue)
+                || comesUp(t)) {
             return;
         }
-        boolean anew = !t.s.followed.equals(tenure.get().epoch());
+        boolean anew = !t.s.followed.equals(t.s.lease.epoch());
         boolean wanted =
                 Holding.handsOff(t) ? anew && Holding.mayFollow(t) : anew || copyTroubled(t);
         if (wanted) {
             t.s.copyTroubledSince = Optional.empty();
             t.s.followDue = t.now.plus(FOLLOW_RETRY);
             t.tell(EventCode.RESYNC_STARTED);
-            t.execute(Step.DATABASE_STANDBY, tenure.get().epoch());
+            t.execute(Step.DATABASE_STANDBY, t.s.lease.epoch());
         }
     }
 

@@ -31,7 +31,7 @@ final class TransitionTable {
 
     private static final EnumSet<Phase> ALL = EnumSet.allOf(Phase.class);
     private static final EnumSet<Phase> HOLDING =
-            EnumSet.of(Phase.ACTIVATING, Phase.ACTIVE, Phase.DEACTIVATING, Phase.RELEASING);
+            EnumSet.of(Phase.ACTIVATING, Phase.ACTIVE, Phase.DEACTIVATING);
 
     private TransitionTable() {}
 
@@ -50,9 +50,9 @@ final class TransitionTable {
                 (t, e) -> t.s.peer = Optional.of((Event.PeerReport) e));
         rows(
                 ALL,
-                EventKind.PEER_LET_GO,
-                "noted: what the record still says of that tenure need not be waited for",
-                (t, e) -> t.s.peerLetGo = Optional.of((Event.PeerLetGo) e));
+                EventKind.PEER_AWAY,
+                "noted: a peer that is away is not waited for after a start",
+                (t, e) -> t.s.peerAway = ((Event.PeerAway) e).away());
         rows(
                 ALL,
                 EventKind.SERVICES,
@@ -78,36 +78,32 @@ final class TransitionTable {
     }
 
     private static void lease() {
+        EnumSet<Phase> watching = EnumSet.of(Phase.STANDBY, Phase.KILLING, Phase.STOPPED);
         rows(
-                EnumSet.of(Phase.STANDBY, Phase.KILLING, Phase.STOPPED),
+                watching,
                 EventKind.LEASE_READ,
-                "noted, and since when it has been seen so",
-                (t, e) -> LeaseKeeping.observe(t, (Event.LeaseRead) e));
+                "noted; read again when it would be over",
+                (t, e) -> LeaseKeeping.read(t, ((Event.LeaseRead) e).lease()));
+        rows(
+                EnumSet.complementOf(watching),
+                EventKind.LEASE_READ,
+                "ignored: no claim begins while a read is open",
+                TransitionTable::nothing);
+        rows(
+                watching,
+                EventKind.LEASE_ANSWERED,
+                "ignored: that tenure is over",
+                (t, e) -> t.s.leaseCall = Optional.empty());
         rows(
                 EnumSet.of(Phase.CLAIMING),
-                EventKind.LEASE_READ,
-                "tells whether an unanswered claim won; if not, stand by",
-                (t, e) -> Claiming.leaseRead(t, ((Event.LeaseRead) e).record()));
+                EventKind.LEASE_ANSWERED,
+                "given: ask the ledger; else give the claim up",
+                (t, e) -> Claiming.answered(t, ((Event.LeaseAnswered) e).outcome()));
         rows(
                 HOLDING,
-                EventKind.LEASE_READ,
-                "tells whether the lease is still ours; if not, kill",
-                (t, e) -> LeaseKeeping.observeAsHolder(t, ((Event.LeaseRead) e).record()));
-        rows(
-                EnumSet.of(Phase.CLAIMING),
-                EventKind.LEASE_WRITTEN,
-                "won: ask the ledger; lost: stand by",
-                (t, e) -> Claiming.leaseWritten(t, ((Event.LeaseWritten) e).applied()));
-        rows(
-                EnumSet.complementOf(EnumSet.of(Phase.CLAIMING)),
-                EventKind.LEASE_WRITTEN,
-                "applied: the lease counts from before it was asked for; refused: read",
-                (t, e) -> LeaseKeeping.written(t, ((Event.LeaseWritten) e).applied()));
-        rows(
-                ALL,
-                EventKind.LEASE_UNKNOWN,
-                "after a write: read before writing again",
-                (t, e) -> LeaseKeeping.unknown(t));
+                EventKind.LEASE_ANSWERED,
+                "given: the right counts from before it was asked for; refused: kill; else ask again",
+                (t, e) -> LeaseKeeping.renewed(t, ((Event.LeaseAnswered) e).outcome()));
     }
 
     private static void ledger() {
@@ -184,12 +180,7 @@ final class TransitionTable {
                                                 ((Event.LedgerWritten) e).entry(),
                                                 ((Event.LedgerWritten) e).written())));
         rows(
-                EnumSet.of(
-                        Phase.STANDBY,
-                        Phase.ACTIVATING,
-                        Phase.RELEASING,
-                        Phase.KILLING,
-                        Phase.STOPPED),
+                EnumSet.of(Phase.STANDBY, Phase.ACTIVATING, Phase.KILLING, Phase.STOPPED),
                 EventKind.LEDGER_WRITTEN,
                 "ignored: that tenure is over, or the entry was written before",
                 TransitionTable::ledgerAnswered);
@@ -261,7 +252,7 @@ final class TransitionTable {
                                 (Event.StepEnded) e,
                                 (was, end) -> LeaseKeeping.killed(t, was.step(), end.outcome())));
         rows(
-                EnumSet.of(Phase.CLAIMING, Phase.RELEASING, Phase.STOPPED),
+                EnumSet.of(Phase.CLAIMING, Phase.STOPPED),
                 EventKind.STEP_ENDED,
                 "ignored: a step of the time before",
                 (t, e) -> ended(t, (Event.StepEnded) e, (was, end) -> {}));
@@ -279,12 +270,7 @@ final class TransitionTable {
                 "claims as soon as it is safe, or refused with the reason",
                 (t, e) -> OperatorRequests.whileStandby(t, (Event.Operator) e));
         rows(
-                EnumSet.of(
-                        Phase.CLAIMING,
-                        Phase.ACTIVATING,
-                        Phase.DEACTIVATING,
-                        Phase.RELEASING,
-                        Phase.KILLING),
+                EnumSet.of(Phase.CLAIMING, Phase.ACTIVATING, Phase.DEACTIVATING, Phase.KILLING),
                 EventKind.OPERATOR,
                 "refused: busy",
                 (t, e) -> OperatorRequests.refuse(t, (Event.Operator) e, Refusal.BUSY));
@@ -358,15 +344,21 @@ final class TransitionTable {
 
     private static void contact(Turn t, Event event) {
         Event.PeerContact contact = (Event.PeerContact) event;
-        PeerNews.take(t.s, contact, t.now);
+        t.s.contact = contact.contact();
+        t.s.mainLost = contact.mainLost();
+        t.s.shiftedAt = contact.shifting() ? Optional.of(t.now) : t.s.shiftedAt;
+        if (contact.contact() == Contact.HEARD && !t.s.everHeard) {
+            t.s.everHeard = true;
+            // A peer whose turn it is has its time from when it is there.
+            t.s.leaseSince = t.s.lease.holder().isEmpty() ? t.now : t.s.leaseSince;
+        }
         if (contact.contact() != Contact.HEARD) {
             // What it last told was true of a process that may be gone.
             t.s.peer = Optional.empty();
         }
         if (!t.s.heardByMain()) {
-            LeaseKeeping.peerDoubted(t);
+            LeaseKeeping.doubt(t);
         }
-        LeaseKeeping.provenAgain(t);
     }
 
     private static void ledgerAnswered(Turn t, Event event) {

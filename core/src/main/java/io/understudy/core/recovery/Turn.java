@@ -1,7 +1,6 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
@@ -50,26 +49,6 @@ final class Turn {
         return settings.peer();
     }
 
-    /** How long the holder of the record seen last counts on it, by its own word. */
-    Duration counted() {
-        return s.record.map(LeaseRecord::length).orElse(s.lastLength);
-    }
-
-    /** How long a provisional tenure may be counted on. */
-    Duration provisionalLength() {
-        Duration theirs = counted();
-        boolean shorter = !theirs.isZero() && theirs.compareTo(timers().lease()) < 0;
-        return shorter ? theirs : timers().lease();
-    }
-
-    /** How long before its end a lease is left; never more than half of the one that is held. */
-    Duration margin() {
-        // Several times in every decision: Duration divides by way of BigDecimal.
-        Duration half = Duration.ofNanos(s.heldLength.toNanos() / 2);
-        Duration whole = timers().leaseMargin();
-        return !half.isZero() && half.compareTo(whole) < 0 ? half : whole;
-    }
-
     void add(Effect effect) {
         effects.add(effect);
     }
@@ -112,7 +91,7 @@ final class Turn {
 
     /**
      * Returns the next moment of a beat that all instances of this node share, at most {@code
-     * period} ahead: what they ask of a store then travels together.
+     * period} ahead: what they ask of voters or ledger then travels together.
      */
     Moment nextBeat(Duration period) {
         return sinceBeat(period).plus(period);
@@ -124,22 +103,22 @@ final class Turn {
         return new Moment(Math.floorDiv(now.nanos(), nanos) * nanos);
     }
 
-    // Calls of the stores; each keeps the rule of one outstanding call.
+    // Questions to voters and ledger; each keeps the rule of one outstanding call.
 
     boolean leaseIdle() {
         return s.leaseCall.isEmpty();
     }
 
     void readLease() {
-        s.leaseCall = Optional.of(new Situation.LeaseCall(now, Optional.empty(), Optional.empty()));
-        s.leaseDue = nextBeat(timers().renewEvery());
+        s.leaseCall = Optional.of(new Situation.LeaseCall(now, Epoch.NONE, Duration.ZERO));
+        s.leaseDue = nextBeat(LeaseKeeping.READ_EVERY);
         add(new Effect.ReadLease());
     }
 
-    void writeLease(LeaseRecord next) {
-        s.leaseCall = Optional.of(new Situation.LeaseCall(now, s.record, Optional.of(next)));
+    void holdLease() {
+        s.leaseCall = Optional.of(new Situation.LeaseCall(now, s.epoch, timers().right()));
         s.leaseDue = nextBeat(timers().renewEvery());
-        add(new Effect.WriteLease(s.record, next));
+        add(new Effect.HoldLease(s.epoch, timers().lease()));
     }
 
     boolean ledgerIdle() {

@@ -8,9 +8,7 @@ import java.time.Duration;
  *
  * @param question asking a peer's host whether the process is gone, with the answer
  * @param kill the guard ends every process of an instance
- * @param storeWrite one compare-and-set of the lease store while it has a leader
- * @param storeGap the lease store's silence when its leader is lost
- * @param storeForms until the lease store answers after all voters were started anew
+ * @param vote a list to the voters, and the answers of two
  * @param ledgerCall one call of the ledger: a majority answers after flushing to disk
  * @param promote the standby database takes writes
  * @param relax replication is made asynchronous, and waiting commits return
@@ -23,9 +21,7 @@ import java.time.Duration;
 public record Costs(
         Duration question,
         Duration kill,
-        Duration storeWrite,
-        Duration storeGap,
-        Duration storeForms,
+        Duration vote,
         Duration ledgerCall,
         Duration promote,
         Duration relax,
@@ -40,9 +36,7 @@ public record Costs(
             new Costs(
                     Duration.ofMillis(5),
                     Duration.ofMillis(20),
-                    Duration.ofMillis(1),
-                    Duration.ofMillis(1700),
-                    Duration.ofMillis(3000),
+                    Duration.ofMillis(5),
                     Duration.ofMillis(15),
                     Duration.ofMillis(150),
                     Duration.ofMillis(100),
@@ -58,8 +52,6 @@ public record Costs(
                     Duration.ofMillis(250),
                     Duration.ofMillis(100),
                     Duration.ofMillis(50),
-                    Duration.ofMillis(2800),
-                    Duration.ofMillis(8000),
                     Duration.ofMillis(200),
                     Duration.ofMillis(1000),
                     Duration.ofMillis(500),

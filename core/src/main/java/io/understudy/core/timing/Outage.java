@@ -74,8 +74,7 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
     /** Returns the terms of {@link #settlesWithin}. */
     public static List<Term> settling(Timers timers) {
         return List.of(
-                new Term("store-forms", Costs.WORST.storeForms()),
-                new Term("lease x challenge-factor", timers.challengeWait()),
+                new Term("lease", timers.lease()),
                 new Term("hand-over-limit", timers.handOverLimit()),
                 new Term("failed-retry", timers.failedRetry()),
                 new Term("start-limit", timers.startLimit()),
@@ -130,7 +129,7 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
                     relaxed();
                 }
                 case WITNESS_LOST -> {
-                    // A follower of the lease store: the leader goes on, leases are renewed.
+                    // The votes of the two nodes are the lease.
                 }
                 case ALL_RESTARTED -> restarted();
             }
@@ -153,7 +152,7 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
 
         private void killed() {
             if (worst) {
-                // The store stays silent beyond the provisional tenure: as if there were no proof.
+                // A voter has heard the dead node too late to believe the proof: the lease decides.
                 challenged();
                 return;
             }
@@ -167,28 +166,24 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
                 challenged();
                 return;
             }
-            add("lease x 0.6", Duration.ofNanos((long) (timers.lease().toNanos() * 0.6)));
+            add("right", timers.right());
             add("2 x question", costs.question().multipliedBy(2));
             add("kill", costs.kill());
             tenure();
         }
 
         private void challenged() {
-            add("lease x challenge-factor", timers.challengeWait());
+            add("lease", timers.lease());
             if (worst) {
-                // The last renewal was seen late, and the read that found the time over was lost.
-                add("2 x renew-every", timers.renewEvery().multipliedBy(2));
+                // The first question to the voters was lost.
+                add("renew-every", timers.renewEvery());
             }
-            Duration left = costs.storeGap().minus(timers.challengeWait());
-            if (!left.isNegative() && !left.isZero()) {
-                add("store-gap - lease x challenge-factor", left);
-            }
-            add("store-write", costs.storeWrite());
             tenure();
         }
 
-        /** The ledger's consent, its first entry, and the database. */
+        /** The question to the voters, the claim, the ledger's consent and entry, the database. */
         private void tenure() {
+            add("2 x vote", costs.vote().multipliedBy(2));
             add("2 x ledger-call", costs.ledgerCall().multipliedBy(2));
             add("promote", costs.promote());
         }
@@ -196,11 +191,7 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
         private void moved() {
             add("stop-services", worst ? timers.stopLimit() : costs.stopServices());
             add("stop-database", worst ? timers.stopLimit() : costs.stopDatabase());
-            add("2 x store-write", costs.storeWrite().multipliedBy(2));
-            if (worst) {
-                // The nudge was lost: the standby sees the free lease at its next read.
-                add("renew-every", timers.renewEvery());
-            }
+            add("vote", costs.vote());
             tenure();
         }
 
@@ -219,9 +210,12 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
 
         private void restarted() {
             add("boot", costs.boot());
-            add("store-forms", costs.storeForms());
-            add("lease x challenge-factor", timers.challengeWait());
-            add("store-write", costs.storeWrite());
+            // Voters that start wait for a lease, which passes while they boot.
+            Duration left = timers.lease().minus(costs.boot());
+            if (!left.isNegative()) {
+                add("lease - boot", left);
+            }
+            add("2 x vote", costs.vote().multipliedBy(2));
             add("2 x ledger-call", costs.ledgerCall().multipliedBy(2));
             add("recovery", costs.recovery());
         }

@@ -1,7 +1,6 @@
 package io.understudy.core.timing;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -32,7 +31,7 @@ public enum Timer {
     /** For clients, kept and published. */
     RELOGIN_MOST("relogin-most", millis(0), hours(24), Timers::reloginMost);
 
-    /** The key of {@link Timers#challengeFactor()}, the only one that is no duration. */
+    /** A key that group files may have, and that has no effect: a lease says how long it lasts. */
     public static final String CHALLENGE_FACTOR = "challenge-factor";
 
     private final String key;
@@ -75,12 +74,9 @@ public enum Timer {
         return getter.apply(timers);
     }
 
-    /** Returns every key of a group's {@code timers} map, {@link #CHALLENGE_FACTOR} last. */
+    /** Returns the key of each timer that a group may set. */
     public static List<String> keys() {
-        List<String> keys = new ArrayList<>();
-        Arrays.stream(values()).filter(Timer::ofGroup).forEach(t -> keys.add(t.key));
-        keys.add(CHALLENGE_FACTOR);
-        return List.copyOf(keys);
+        return Arrays.stream(values()).filter(Timer::ofGroup).map(Timer::key).toList();
     }
 
     private static Duration millis(long value) {

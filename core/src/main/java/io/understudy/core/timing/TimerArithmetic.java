@@ -15,18 +15,6 @@ public final class TimerArithmetic {
     /** A lease must survive two lost renewals: three must fit in. */
     public static final int RENEWALS_PER_LEASE = 3;
 
-    /** The least factor: covers clocks that run at different rates and the time to stop. */
-    public static final double LEAST_CHALLENGE_FACTOR = 1.25;
-
-    /** Beyond this a challenger waits for nothing. */
-    public static final double MOST_CHALLENGE_FACTOR = 5;
-
-    /**
-     * The margin is at least the lease divided by this: for clocks that run at different rates. The
-     * time to kill is covered by the margin's own least value.
-     */
-    public static final int LEASE_PER_MARGIN = 20;
-
     private final Timers timers;
     private final List<Finding> findings = new ArrayList<>();
 
@@ -73,20 +61,6 @@ public final class TimerArithmetic {
                         null);
             }
         }
-        double factor = timers.challengeFactor();
-        // Written so that NaN is refused too.
-        if (!(factor >= LEAST_CHALLENGE_FACTOR && factor <= MOST_CHALLENGE_FACTOR)) {
-            find(
-                    Timer.CHALLENGE_FACTOR,
-                    Phrase.of("is-plain", number(factor)),
-                    Phrase.of(
-                            "choose-from",
-                            number(LEAST_CHALLENGE_FACTOR),
-                            number(MOST_CHALLENGE_FACTOR)),
-                    number(LEAST_CHALLENGE_FACTOR),
-                    number(MOST_CHALLENGE_FACTOR),
-                    null);
-        }
     }
 
     private void checkDetection() {
@@ -112,28 +86,6 @@ public final class TimerArithmetic {
                     null,
                     "proof-after");
         }
-        if (timers.heartbeatSilence().compareTo(timers.challengeWait()) > 0) {
-            // The heartbeat is the members': a group can only choose a longer lease.
-            Duration least = dividedBy(timers.heartbeatSilence(), timers.challengeFactor());
-            find(
-                    Timer.LEASE.key(),
-                    Phrase.of(
-                            "is-plain-because",
-                            text(timers.lease()),
-                            "lease x challenge-factor = %s < heartbeat-silence = %s"
-                                    .formatted(
-                                            text(timers.challengeWait()),
-                                            text(timers.heartbeatSilence()))),
-                    Phrase.of("at-least", text(least), Phrase.of("why-lease")),
-                    text(least),
-                    null,
-                    "heartbeat-silence / challenge-factor");
-        }
-    }
-
-    /** Rounded up to a whole millisecond. */
-    private static Duration dividedBy(Duration whole, double by) {
-        return Duration.ofMillis((long) Math.ceil(whole.toMillis() / by));
     }
 
     private void checkLease() {
@@ -157,42 +109,17 @@ public final class TimerArithmetic {
                     text(Duration.ofMillis(useful.toMillis() / RENEWALS_PER_LEASE)),
                     "(lease - lease-margin) / " + RENEWALS_PER_LEASE);
         }
-        atLeast(
-                Timer.LEASE_MARGIN,
-                timers.lease().dividedBy(LEASE_PER_MARGIN),
-                "lease / " + LEASE_PER_MARGIN,
-                Phrase.of("why-margin-least"));
         atMost(
                 Timer.LEASE_MARGIN,
                 timers.lease().dividedBy(2),
                 "lease / 2",
                 Phrase.of("why-margin-most"));
-        Duration spare = timers.challengeWait().minus(timers.lease());
-        if (spare.compareTo(timers.renewEvery()) < 0) {
-            find(
-                    Timer.CHALLENGE_FACTOR,
-                    Phrase.of(
-                            "is-plain-because",
-                            number(timers.challengeFactor()),
-                            "lease x (challenge-factor - 1) = %s < renew-every = %s"
-                                    .formatted(text(spare), text(timers.renewEvery()))),
-                    Phrase.of("raise-factor"),
-                    number(factorFor(timers)),
-                    null,
-                    "1 + renew-every / lease");
-        }
         atMost(Timer.RELAX_AFTER, timers.lease(), "lease", Phrase.of("why-relax"));
         atLeast(
                 Timer.HAND_OVER_LIMIT,
                 timers.renewEvery().multipliedBy(4),
                 "4 x renew-every",
                 Phrase.of("why-hand-over"));
-    }
-
-    /** Rounded up to hundredths. */
-    private static double factorFor(Timers timers) {
-        double share = (double) timers.renewEvery().toMillis() / timers.lease().toMillis();
-        return 1 + Math.ceil(share * 100) / 100;
     }
 
     private void checkServices() {
@@ -240,9 +167,5 @@ public final class TimerArithmetic {
 
     private static String text(Duration duration) {
         return DurationText.format(duration);
-    }
-
-    private static String number(double value) {
-        return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
     }
 }

@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 
 /**
  * A group's timers as somebody is just writing them: what is wrong, or which outages would follow.
@@ -46,11 +45,11 @@ public record TimerTrial(List<Finding> findings, List<Outage> outages) {
                                                 timer.key(), text, Phrase.of("write-duration"))));
             }
         }
-        OptionalDouble factor = factor(written.get(Timer.CHALLENGE_FACTOR), unreadable);
+
         if (!unreadable.isEmpty()) {
             return new TimerTrial(unreadable, List.of());
         }
-        Timers timers = Timers.FAST.with(durations, factor);
+        Timers timers = Timers.FAST.with(durations);
         List<Finding> findings = TimerArithmetic.check(timers);
         return findings.isEmpty()
                 ? new TimerTrial(
@@ -59,17 +58,6 @@ public record TimerTrial(List<Finding> findings, List<Outage> outages) {
                                 .map(fault -> Outage.of(fault, timers))
                                 .toList())
                 : new TimerTrial(findings, List.of());
-    }
-
-    private static OptionalDouble factor(String text, List<Finding> unreadable) {
-        if (text == null) {
-            return OptionalDouble.empty();
-        }
-        if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,6})?")) {
-            unreadable.add(unreadable(Timer.CHALLENGE_FACTOR, text, Phrase.of("write-factor")));
-            return OptionalDouble.empty();
-        }
-        return OptionalDouble.of(Double.parseDouble(text));
     }
 
     private static Finding unreadable(String key, String text, Phrase mend) {

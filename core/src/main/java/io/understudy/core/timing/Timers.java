@@ -1,10 +1,10 @@
 package io.understudy.core.timing;
 
+import io.understudy.core.lease.Leases;
 import io.understudy.core.time.DurationText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.function.Function;
 
 /**
@@ -15,12 +15,10 @@ import java.util.function.Function;
  * @param heartbeatSilence without a heartbeat for this long a peer counts as silent
  * @param proofAfter without a heartbeat for this long the peer's host is asked whether the process
  *     is gone
- * @param lease how long a renewal lets the holder serve
- * @param renewEvery how often the holder renews, and how often others read the record
- * @param challengeFactor a challenger waits {@code lease * challengeFactor} from when it last saw
- *     the record change
- * @param leaseMargin the holder stops this long before its lease ends, so that stopping is over in
- *     time
+ * @param lease for how long a voter gives its vote: so long after the last renewal another node may
+ *     serve
+ * @param renewEvery how often the holder renews
+ * @param leaseMargin the holder stops at least this long before its lease ends; see {@link #right}
  * @param relaxAfter the standby's stream must be gone for this long before replication is relaxed
  * @param serviceDelay default of a critical service's delay before failover
  * @param probeInterval how often services are probed
@@ -40,7 +38,6 @@ public record Timers(
         Duration proofAfter,
         Duration lease,
         Duration renewEvery,
-        double challengeFactor,
         Duration leaseMargin,
         Duration relaxAfter,
         Duration serviceDelay,
@@ -60,9 +57,8 @@ public record Timers(
                     Duration.ofMillis(100),
                     Duration.ofMillis(800),
                     Duration.ofMillis(250),
-                    Duration.ofMillis(2000),
-                    Duration.ofMillis(400),
-                    1.25,
+                    Duration.ofMillis(1000),
+                    Duration.ofMillis(200),
                     Duration.ofMillis(250),
                     Duration.ofMillis(700),
                     Duration.ofSeconds(5),
@@ -86,9 +82,8 @@ public record Timers(
                     FAST.heartbeatInterval(),
                     FAST.heartbeatSilence(),
                     FAST.proofAfter(),
-                    Duration.ofSeconds(40),
+                    Duration.ofSeconds(60),
                     Duration.ofSeconds(5),
-                    1.5,
                     Duration.ofSeconds(4),
                     Duration.ofSeconds(10),
                     Duration.ofSeconds(90),
@@ -102,8 +97,8 @@ public record Timers(
                     Duration.ofSeconds(120),
                     Duration.ofSeconds(537));
 
-    /** Returns these timers with {@code changes} and, if present, another challenge factor. */
-    public Timers with(Map<Timer, Duration> changes, OptionalDouble factor) {
+    /** Returns these timers with {@code changes}. */
+    public Timers with(Map<Timer, Duration> changes) {
         Function<Timer, Duration> value = t -> changes.getOrDefault(t, t.in(this));
         return new Timers(
                 value.apply(Timer.HEARTBEAT_INTERVAL),
@@ -111,7 +106,6 @@ public record Timers(
                 value.apply(Timer.PROOF_AFTER),
                 value.apply(Timer.LEASE),
                 value.apply(Timer.RENEW_EVERY),
-                factor.orElse(challengeFactor),
                 value.apply(Timer.LEASE_MARGIN),
                 value.apply(Timer.RELAX_AFTER),
                 value.apply(Timer.SERVICE_DELAY),
@@ -134,21 +128,17 @@ public record Timers(
                 all.put(timer.key(), DurationText.format(timer.in(this)));
             }
         }
-        all.put(Timer.CHALLENGE_FACTOR, String.valueOf(challengeFactor));
+
         return all;
     }
 
-    /** Returns how long a challenger waits from when it last saw the record change. */
-    public Duration challengeWait() {
-        return challengeWait(Duration.ZERO);
-    }
-
     /**
-     * Returns the same where the holder may count on its lease for {@code counted}: it may go by
-     * other timers than this node as long as a change of them has not reached both.
+     * Returns for how long a renewal lets the holder serve: the lease less its margin, which is at
+     * least what clocks that run apart and the time to kill need.
      */
-    public Duration challengeWait(Duration counted) {
-        Duration longer = counted.compareTo(lease) > 0 ? counted : lease;
-        return Duration.ofNanos((long) (longer.toNanos() * challengeFactor));
+    public Duration right() {
+        Duration safe = Leases.right(lease);
+        Duration wanted = lease.minus(leaseMargin);
+        return wanted.compareTo(safe) < 0 ? wanted : safe;
     }
 }

@@ -6,17 +6,6 @@ import io.understudy.core.instance.InstanceName;
 public interface Emergency {
 
     /**
-     * Resets the lease store after its majority was lost, where the members do not do it by
-     * themselves. All leases are forgotten: what is served stops and begins anew. Epochs are not
-     * forgotten, they are in the ledger. Waits until the members have met again, at most 12 s.
-     *
-     * @param by who asked, for the event log
-     * @throws RefusedException if a member is not connected (nothing was done; the message names
-     *     it), if the store works, or with {@link ErrorCode#OUTCOME_UNKNOWN}: then look
-     */
-    void resetStore(String by) throws RefusedException;
-
-    /**
      * Lets this node's voter vote again where what it kept was damaged: the ledger of {@code
      * instance}, and the configuration and the event log that all instances share. What was
      * promised comes from the other members, all of which must answer. Waits, at most 12 s.

@@ -299,10 +299,6 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
         append("CONFIGURATION_CHANGED", "INFO", Map.of("version", version, "by", by));
     }
 
-    public void storeReset(String by) {
-        append("STORE_RESET", "WARNING", Map.of("node", here, "by", by));
-    }
-
     public void readmitted(InstanceName instance, String by) {
         append(instance, "VOTER_READMITTED", "WARNING", Map.of("node", here, "by", by));
     }

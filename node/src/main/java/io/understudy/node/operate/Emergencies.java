@@ -1,8 +1,6 @@
 package io.understudy.node.operate;
 
 import io.understudy.cluster.member.Peering;
-import io.understudy.cluster.voters.CpVoters;
-import io.understudy.cluster.voters.VoterState;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.ledger.NoQuorumException;
@@ -15,67 +13,28 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.node.history.Happenings;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /** What only an operator's word may do to the voters. Calls wait, at most {@link #LIMIT}. */
-public record Emergencies(
-        NodeConfiguration node, Optional<CpVoters> voters, Peering peering, Happenings happenings)
+public record Emergencies(NodeConfiguration node, Peering peering, Happenings happenings)
         implements Emergency {
 
-    /** A reset takes about 3 s, a re-admission about 5 s. */
+    /** A re-admission takes about 5 s. */
     static final Duration LIMIT = Duration.ofSeconds(12);
-
-    private static final String ITSELF = "Understudy";
-
-    /** Hears of resets that nobody asked for from now on. */
-    public Emergencies {
-        voters.ifPresent(v -> v.whenResetByItself(() -> happenings.storeReset(ITSELF)));
-    }
-
-    private CpVoters seats() throws RefusedException {
-        return voters.orElseThrow(
-                () ->
-                        new RefusedException(
-                                ErrorCode.REFUSED,
-                                Phrase.of("node-does-not-vote", node.name()),
-                                Phrase.of(
-                                        "ask-one-voters-with",
-                                        node.voters().stream()
-                                                .map(NodeName::value)
-                                                .collect(Collectors.joining(", ")))));
-    }
-
-    @Override
-    public void resetStore(String by) throws RefusedException {
-        CpVoters seats = seats();
-        VoterState state = seats.state();
-        List<NodeName> missing =
-                state.voters().entrySet().stream()
-                        .filter(voter -> !voter.getValue().connected())
-                        .map(Map.Entry::getKey)
-                        .toList();
-        if (!missing.isEmpty()) {
-            String names = missing.stream().map(NodeName::value).collect(Collectors.joining(", "));
-            throw new RefusedException(
-                    ErrorCode.REFUSED,
-                    Phrase.of("lease-store-can-be", names),
-                    Phrase.of("start-or-mend-network", names));
-        }
-        if (state.redundant()) {
-            throw new RefusedException(ErrorCode.ALREADY_THERE, Phrase.of("lease-store-works-all"));
-        }
-        happenings.storeReset(by);
-        await(seats.reset(), "The lease store");
-    }
 
     @Override
     public void readmit(InstanceName instance, String by) throws RefusedException {
-        seats();
+        if (!node.isVoter()) {
+            String voters =
+                    node.voters().stream().map(NodeName::value).collect(Collectors.joining(", "));
+            throw new RefusedException(
+                    ErrorCode.REFUSED,
+                    Phrase.of("node-does-not-vote", node.name()),
+                    Phrase.of("ask-one-voters-with", voters));
+        }
         List<CompletableFuture<Boolean>> asked =
                 List.of(
                         peering.ledger().readmit(instance).toCompletableFuture(),

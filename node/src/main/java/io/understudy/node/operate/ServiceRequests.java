@@ -7,7 +7,6 @@ import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.config.RunsOn;
 import io.understudy.core.config.ServiceConfiguration;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.process.LogTail;
@@ -49,8 +48,8 @@ public record ServiceRequests(
                     ErrorCode.WRONG_STATE,
                     Phrase.of("instance-not-served-by", command.instance(), node.name()),
                     loop.situation()
-                            .record()
-                            .flatMap(LeaseRecord::holder)
+                            .lease()
+                            .holder()
                             .map(holder -> Phrase.of("say-to-holder", holder))
                             .orElse(Phrase.of("look-who-serves")));
         }

@@ -1,8 +1,7 @@
 package io.understudy.node.recovery;
 
+import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.lease.LeaseRecord;
-import io.understudy.core.lease.LeaseStore;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
@@ -159,9 +158,6 @@ public final class InstanceLoop implements AutoCloseable {
         for (Effect effect : decision.effects()) {
             begin(effect);
         }
-        situation
-                .letGo(recovery.settings().self())
-                .ifPresent(epoch -> around.member().leaseStore().letGo(instance, epoch));
         timing.look(recovery, before, event, situation, now).ifPresent(around.moves()::completed);
         if (wake != null) {
             wake.cancel(false);
@@ -179,42 +175,33 @@ public final class InstanceLoop implements AutoCloseable {
     }
 
     private void begin(Effect effect) {
-        LeaseStore leases = around.member().leaseStore();
+        LeaseVotes leases = around.leases();
         Ledger ledger = around.peering().ledger();
         if (effect instanceof Effect.ReadLease) {
-            answer(leases.read(instance), this::read, Event.LeaseUnknown::new);
-        } else if (effect instanceof Effect.WriteLease w) {
-            answer(
-                    leases.compareAndSet(instance, w.expected(), w.next()),
-                    Event.LeaseWritten::new,
-                    Event.LeaseUnknown::new);
+            leases.read(instance).thenAccept(lease -> post(new Event.LeaseRead(lease)));
+        } else if (effect instanceof Effect.HoldLease h) {
+            leases.hold(instance, h.epoch(), h.length())
+                    .thenAccept(outcome -> post(new Event.LeaseAnswered(outcome)));
+        } else if (effect instanceof Effect.ReleaseLease) {
+            leases.release(instance);
         } else if (effect instanceof Effect.ReadLedger) {
-            answer(ledger.read(instance), Event.LedgerRead::new, Event.LedgerUnknown::new);
+            answer(ledger.read(instance), Event.LedgerRead::new);
         } else if (effect instanceof Effect.ClaimLedger c) {
-            answer(
-                    ledger.claim(instance, c.epoch()),
-                    Event.LedgerClaimed::new,
-                    Event.LedgerUnknown::new);
+            answer(ledger.claim(instance, c.epoch()), Event.LedgerClaimed::new);
         } else if (effect instanceof Effect.WriteLedger w) {
-            answer(
-                    ledger.write(w.entry()),
-                    written -> new Event.LedgerWritten(w.entry(), written),
-                    Event.LedgerUnknown::new);
+            answer(ledger.write(w.entry()), written -> new Event.LedgerWritten(w.entry(), written));
         } else {
             beginLocal(effect);
         }
     }
 
-    private <T> void answer(
-            CompletionStage<T> asked, Function<T, Event> known, Function<String, Event> unknown) {
+    private <T> void answer(CompletionStage<T> asked, Function<T, Event> known) {
         asked.whenComplete(
                 (answer, e) ->
-                        post(e == null ? known.apply(answer) : unknown.apply(StepProblem.of(e))));
-    }
-
-    private Event read(Optional<LeaseRecord> record) {
-        return new Event.LeaseRead(
-                record, around.member().leaseStore().knownSince(instance, record));
+                        post(
+                                e == null
+                                        ? known.apply(answer)
+                                        : new Event.LedgerUnknown(StepProblem.of(e))));
     }
 
     private void beginLocal(Effect effect) {
@@ -227,8 +214,6 @@ public final class InstanceLoop implements AutoCloseable {
             lane.execute(e);
         } else if (effect instanceof Effect.Nudge) {
             all.nudge();
-        } else if (effect instanceof Effect.LeadHere) {
-            around.member().leadHere(instance, Tenures.LEAD_LIMIT);
         } else if (effect instanceof Effect.Tell t) {
             around.operations().told(instance.value(), t);
             around.happenings().tell(instance, t);

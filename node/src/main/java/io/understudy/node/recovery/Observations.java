@@ -2,7 +2,6 @@ package io.understudy.node.recovery;
 
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.node.instance.InstanceParts;
@@ -126,7 +125,7 @@ final class Observations {
             return;
         }
         InstanceParts parts = loop.parts();
-        parts.tell(loop.situation().record().flatMap(LeaseRecord::holder));
+        parts.tell(loop.situation().lease().holder());
         Observed now = new Observed(parts.databases(), parts.services());
         Observed before = observed.get(instance);
         if (!now.equals(before)) {

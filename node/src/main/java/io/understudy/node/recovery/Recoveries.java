@@ -3,7 +3,7 @@ package io.understudy.node.recovery;
 import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.report.Report;
-import io.understudy.cluster.voters.LeaseAccess;
+import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.core.config.GroupConfiguration;
 import io.understudy.core.config.InstanceConfiguration;
 import io.understudy.core.config.NodeConfiguration;
@@ -47,16 +47,16 @@ import java.util.function.LongSupplier;
 public final class Recoveries implements AutoCloseable, HeartbeatListener {
 
     private static final System.Logger LOG = System.getLogger(Recoveries.class.getName());
-    private static final Duration TEND_EVERY = Duration.ofMillis(200);
+    private static final Duration PRESENCE_EVERY = Duration.ofMillis(200);
     private static final Duration FIGURES_EVERY = Duration.ofSeconds(1);
-    private static final Duration LEAD_EVERY = Duration.ofSeconds(2);
+
     private static final Duration REPORTS_APART = Duration.ofMillis(100);
     private static final Duration NUDGES_APART = Duration.ofMillis(20);
 
     /** What the instances stand in. */
     public record Surroundings(
             NodeConfiguration node,
-            LeaseAccess member,
+            LeaseVotes leases,
             Peering peering,
             GuardLink guard,
             DecisionThread decisions,
@@ -79,8 +79,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private final Set<InstanceName> stopping = ConcurrentHashMap.newKeySet();
     private final ReportMaker reporter;
     private final ReadReports read = new ReadReports();
-    private final Tenures tenures;
-    private final Asides asides;
+
     private final Coalesced report;
     private final Coalesced nudge;
     private final Map<NodeName, Coalesced> attention = new ConcurrentHashMap<>();
@@ -98,19 +97,17 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                         this,
                         around.workers(),
                         around.nanos());
-        this.tenures = new Tenures(loops, around.member(), around.peering().proof());
-        this.asides = new Asides(around, loops);
         this.report = coalesced(REPORTS_APART, reporter::publish);
         this.nudge = coalesced(NUDGES_APART, around.peering().heartbeat()::nudge);
         this.observations = new Observations(loops, around.timer(), around.workers(), report::ask);
-        around.member().whenFreed(name -> loop(name).ifPresent(l -> l.post(new Event.Wake(true))));
+        around.leases().whenFreed(name -> loop(name).ifPresent(l -> l.post(new Event.Wake(true))));
         around.peering().heartbeat().listen(around.happenings());
         around.peering().heartbeat().listen(this);
         around.peering().reports().listen(this::reported);
         CommonBeat.every(around.timer(), Observations.EVERY, observations::all);
         CommonBeat.every(around.timer(), FIGURES_EVERY, report::ask);
-        CommonBeat.every(around.timer(), LEAD_EVERY, tenures::leadAll);
-        CommonBeat.every(around.timer(), TEND_EVERY, tenures::tend);
+        Presence presence = new Presence(loops, around.leases(), around.peering().proof());
+        CommonBeat.every(around.timer(), PRESENCE_EVERY, presence::tell);
     }
 
     public Map<InstanceName, InstanceLoop> loops() {
@@ -269,7 +266,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     }
 
     private static Event contact(PeerFacts facts, boolean shifting) {
-        return new Event.PeerContact(facts.contact(), facts.since(), facts.mainLost(), shifting);
+        return new Event.PeerContact(facts.contact(), facts.mainLost(), shifting);
     }
 
     private void eachWith(NodeName peer, Consumer<InstanceLoop> action) {
@@ -284,8 +281,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         boolean any = false;
         for (InstanceLoop loop : loops.values()) {
             boolean holds =
-                    loop.settings().peer().equals(peer)
-                            && loop.situation().record().filter(r -> r.isHeldBy(peer)).isPresent();
+                    loop.settings().peer().equals(peer) && loop.situation().lease().isHeldBy(peer);
             if (holds && !loop.wouldReplaceHolder()) {
                 return false;
             }
@@ -321,7 +317,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         return begun;
     }
 
-    /** Lets the peers read the lease record now. */
+    /** Lets the peers read the lease now. */
     void nudge() {
         nudge.ask();
     }
@@ -347,7 +343,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
 
     /** Something that peers or faces see has changed. */
     public void changed() {
-        asides.say();
+
         report.ask();
     }
 

@@ -8,11 +8,10 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.explain.NodeExplainer;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.move.MoveFacts;
 import io.understudy.core.move.MoveWatch;
-import io.understudy.core.recovery.Phase;
+import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.service.Endings;
 import io.understudy.core.service.ServiceCondition;
@@ -77,21 +76,11 @@ final class ReportMaker {
                     && of.failed() == now.failed()
                     && of.restarted() == now.restarted()
                     && of.initializing() == now.initializing()
-                    && of.provisional() == now.provisional()
                     && of.held() == now.held()
                     && of.epoch().equals(now.epoch())
                     && of.degraded().equals(now.degraded())
                     && of.ledger().equals(now.ledger())
-                    && isSameTenure(of.record(), now.record());
-        }
-
-        private static boolean isSameTenure(Optional<LeaseRecord> a, Optional<LeaseRecord> b) {
-            if (a.isEmpty() || b.isEmpty()) {
-                return a.isEmpty() && b.isEmpty();
-            }
-            return a.get().holder().equals(b.get().holder())
-                    && a.get().epoch().equals(b.get().epoch())
-                    && a.get().length().equals(b.get().length());
+                    && of.lease().isSameTenure(now.lease());
         }
     }
 
@@ -134,7 +123,7 @@ final class ReportMaker {
             publishedAt = now;
             published = all;
             told.values().removeIf(old -> old.slot() < slot(now) - 1);
-            reports.publish(ReportText.write(new NodeReport(node.role().name(), null, all)));
+            reports.publish(ReportText.write(new NodeReport(node.role().name(), all)));
         }
     }
 
@@ -231,28 +220,19 @@ final class ReportMaker {
                 s.restarted(),
                 s.initializing(),
                 s.epoch().value(),
-                s.provisional() && s.phase() != Phase.STANDBY,
                 started,
                 seen.services().stream().map(f -> service(loop.parts(), f)).toList(),
                 seen.databases().stream().map(f -> database(loop, f)).toList(),
                 loop.parts().addresses().views(),
                 loop.parts().addresses().portView(s.held()).orElse(null),
                 s.ledger().map(EntryText::of).orElse(null),
-                s.record().map(ReportMaker::tenure).orElse(null),
+                s.lease().holder().map(NodeName::value).orElse(null),
+                s.lease().epoch().value(),
                 giving(loop).map(g -> age(g.began())).orElse(null),
                 giving(loop).flatMap(MoveFacts.Giving::decided).map(this::age).orElse(null),
                 loop.parts().waiting(),
                 s.failed() ? loop.trouble().orElse(null) : null,
                 NodeExplainer.stops(loop.evidence()));
-    }
-
-    /**
-     * The number of renewals is left out: with it every report would be news to all members. That a
-     * lease was released still comes after that it was held.
-     */
-    private static String tenure(LeaseRecord record) {
-        long order = record.holder().isPresent() ? 0 : 1;
-        return new LeaseRecord(record.holder(), record.epoch(), order, record.length()).encoded();
     }
 
     /** For as long as the other node may need it: an age makes every report news. */

@@ -10,10 +10,9 @@ import java.util.Map;
  * What a node tells its peers about itself, as JSON through the peer protocol.
  *
  * @param role the member's role, as in its node file
- * @param voterProblem what is wrong with the voters by its word, or null
  * @param instances by instance name
  */
-public record NodeReport(String role, String voterProblem, Map<String, OfInstance> instances) {
+public record NodeReport(String role, Map<String, OfInstance> instances) {
 
     /**
      * One instance on the node.
@@ -29,8 +28,8 @@ public record NodeReport(String role, String voterProblem, Map<String, OfInstanc
      * @param ports the guarded ones, or null
      * @param ledger the newest entry of the ledger that it knows, as {@link
      *     io.understudy.cluster.ledger.EntryText}; null for none
-     * @param lease the last record of the lease that it read, encoded, as if it had never been
-     *     renewed; null for none
+     * @param holder of the lease as it read it last; null for none
+     * @param leaseEpoch of that lease
      * @param givingMillis how long ago it began to give the instance away; null: it did not
      * @param givingDecidedMillis how long ago it began to stop what serves; null: it did not
      * @param waiting changes of the configuration that what runs there does not have yet
@@ -46,14 +45,14 @@ public record NodeReport(String role, String voterProblem, Map<String, OfInstanc
             boolean restarted,
             boolean initializing,
             long epoch,
-            boolean provisional,
             long started,
             List<ClusterView.Service> services,
             List<ClusterView.Database> databases,
             List<ClusterView.Address> addresses,
             ClusterView.Ports ports,
             String ledger,
-            String lease,
+            String holder,
+            long leaseEpoch,
             Long givingMillis,
             Long givingDecidedMillis,
             List<ClusterView.Waiting> waiting,
@@ -78,7 +77,7 @@ public record NodeReport(String role, String voterProblem, Map<String, OfInstanc
                                 : failed ? NodePhase.FAILED : NodePhase.STANDBY;
                 case CLAIMING, ACTIVATING -> NodePhase.TAKING;
                 case ACTIVE -> failed ? NodePhase.FAILED : NodePhase.ACTIVE;
-                case DEACTIVATING, RELEASING, KILLING -> NodePhase.LEAVING;
+                case DEACTIVATING, KILLING -> NodePhase.LEAVING;
                 case STOPPED -> NodePhase.STOPPED;
             };
         }

@@ -1,8 +1,8 @@
 package io.understudy.node.status;
 
 import io.understudy.cluster.member.Peering;
-import io.understudy.cluster.voters.LeaseAccess;
-import io.understudy.cluster.voters.VoterState;
+import io.understudy.cluster.votes.LeaseVotes;
+import io.understudy.cluster.votes.VoterState;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.CopyPlan;
 import io.understudy.core.config.GroupConfiguration;
@@ -57,7 +57,7 @@ public record ClusterViews(
         NodeConfiguration node,
         Recoveries recoveries,
         Configurations configurations,
-        LeaseAccess leases,
+        LeaseVotes leases,
         Peering peering,
         Maintenance maintenance,
         Moves moves,
@@ -154,7 +154,7 @@ public record ClusterViews(
         Readiness.Check store =
                 new Readiness.Check(
                         "lease-store",
-                        voters.phase() == VoterState.Phase.READY,
+                        voters.majority(),
                         voters.problem().orElse("all voters are in place"));
         Readiness.Check staying =
                 new Readiness.Check(
@@ -165,10 +165,7 @@ public record ClusterViews(
     }
 
     private ClusterView.Member member(NodeConfiguration.Member m, VoterState voters) {
-        boolean votes =
-                Optional.ofNullable(voters.voters().get(m.name()))
-                        .map(VoterState.Voter::raftNodesReady)
-                        .orElse(false);
+        boolean votes = voters.voting().contains(m.name());
         boolean seat = node.voters().contains(m.name());
         if (m.name().equals(node.name())) {
             return new ClusterView.Member(
@@ -307,7 +304,7 @@ public record ClusterViews(
                 facts(i.home(), i),
                 facts(i.backup(), i),
                 true,
-                voters().phase() != VoterState.Phase.NO_MAJORITY,
+                voters().majority(),
                 maintenance.of(i.name()).isPresent(),
                 !i.databases().isEmpty());
     }
@@ -372,7 +369,7 @@ public record ClusterViews(
                 holder(i).map(NodeName::value).orElse(null),
                 active.map(NodeName::value).orElse(null),
                 known(i).epoch().value(),
-                s.filter(Situation::held).map(Situation::provisional).orElse(false),
+                false,
                 held ? (s.get().validUntil().nanos() - nanos.getAsLong()) / 1_000_000 : null,
                 s.map(x -> x.phase().name()).orElse(null),
                 ledger.map(LedgerEntry::reason).orElse(Reason.NORMAL).name(),
@@ -448,8 +445,8 @@ public record ClusterViews(
                 // The holder's living is what failover waits for, not what hinders it.
                 found.remove(Obstacle.HOLDER_LIVES.name());
             }
-            if (voters().phase() == VoterState.Phase.NO_MAJORITY) {
-                // Proof of the holder's death lets it try, but without a majority to no avail.
+            if (!voters().majority()) {
+                // A standby that hears the holder renew has asked no voter.
                 found.add(Obstacle.NO_MAJORITY.name());
             }
             return found;
@@ -477,10 +474,6 @@ public record ClusterViews(
 
     private boolean survivesWithout(NodeName active) {
         return Redundancy.survives(
-                voters().voters().entrySet().stream()
-                        .filter(e -> e.getValue().raftNodesReady())
-                        .map(e -> e.getKey().value())
-                        .toList(),
-                active.value());
+                voters().voting().stream().map(NodeName::value).toList(), active.value());
     }
 }

@@ -2,11 +2,12 @@ package io.understudy.node.status;
 
 import io.understudy.cluster.ledger.EntryText;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.report.NodeReport;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,14 +17,14 @@ import java.util.stream.Stream;
  * What this node knows of an instance's lease and ledger: from its own loop, or, where it has no
  * part in the instance, by the word of the two nodes that have.
  */
-public record Known(Optional<LedgerEntry> ledger, Optional<LeaseRecord> record) {
+public record Known(Optional<LedgerEntry> ledger, Lease lease) {
 
     static Known of(
             Optional<InstanceLoop> loop,
             Optional<NodeReport.OfInstance> home,
             Optional<NodeReport.OfInstance> backup) {
         if (loop.isPresent()) {
-            return new Known(loop.get().situation().ledger(), loop.get().situation().record());
+            return new Known(loop.get().situation().ledger(), loop.get().situation().lease());
         }
         Optional<LedgerEntry> newest =
                 Stream.of(home, backup)
@@ -32,25 +33,30 @@ public record Known(Optional<LedgerEntry> ledger, Optional<LeaseRecord> record) 
                         .filter(Objects::nonNull)
                         .map(EntryText::parse)
                         .max(Comparator.naturalOrder());
-        Optional<LeaseRecord> last =
+        // Of one tenure, that it was released is later news than that it was held.
+        Lease last =
                 Stream.of(home, backup)
                         .flatMap(Optional::stream)
-                        .map(NodeReport.OfInstance::lease)
-                        .filter(Objects::nonNull)
-                        .map(LeaseRecord::decode)
+                        .map(Known::lease)
                         .max(
-                                Comparator.comparing(LeaseRecord::epoch)
-                                        .thenComparingLong(LeaseRecord::sequence));
+                                Comparator.comparing(Lease::epoch)
+                                        .thenComparing(l -> l.holder().isEmpty()))
+                        .orElse(Lease.NONE);
         return new Known(newest, last);
     }
 
+    private static Lease lease(NodeReport.OfInstance told) {
+        return new Lease(
+                Optional.ofNullable(told.holder()).map(NodeName::of),
+                new Epoch(told.leaseEpoch()),
+                Duration.ZERO);
+    }
+
     Optional<NodeName> holder() {
-        return record.flatMap(LeaseRecord::holder);
+        return lease.holder();
     }
 
     Epoch epoch() {
-        return Epoch.later(
-                ledger.map(LedgerEntry::epoch).orElse(Epoch.NONE),
-                record.map(LeaseRecord::epoch).orElse(Epoch.NONE));
+        return Epoch.later(ledger.map(LedgerEntry::epoch).orElse(Epoch.NONE), lease.epoch());
     }
 }

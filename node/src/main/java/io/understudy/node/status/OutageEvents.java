@@ -2,7 +2,6 @@ package io.understudy.node.status;
 
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Obstacle;
 import java.io.IOException;
@@ -58,10 +57,10 @@ public final class OutageEvents {
 
         /**
          * Whether nobody served between this and the tenure {@code next}: no other has been on
-         * record. One that was provisional, and ended before it was confirmed, does not count.
+         * record.
          */
         boolean isFollowedBy(long next) {
-            return epoch != 0 && next > epoch && next <= new Epoch(epoch).next().value();
+            return epoch != 0 && next == epoch + 1;
         }
     }
 

@@ -3,12 +3,12 @@ package io.understudy.web.timing;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timer;
-import io.understudy.core.timing.TimerArithmetic;
 import io.understudy.core.timing.TimerArithmetic.Finding;
 import io.understudy.core.timing.TimerTrial;
 import io.understudy.core.timing.Timers;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The timers of a group, and what follows from values for them.
@@ -73,26 +73,18 @@ public record TimersView(List<Bounds> timers, List<Unsound> problems, List<Pause
     static TimersView of(Map<String, String> written) {
         TimerTrial trial = TimerTrial.of(written);
         return new TimersView(
-                Timer.keys().stream().map(TimersView::bounds).toList(),
+                Stream.of(Timer.values()).filter(Timer::ofGroup).map(TimersView::bounds).toList(),
                 trial.findings().stream().map(Unsound::of).toList(),
                 trial.outages().stream().map(Pause::of).toList());
     }
 
-    private static Bounds bounds(String key) {
-        String fast = Timers.FAST.byKey().get(key);
-        String classic = Timers.CLASSIC.byKey().get(key);
-        for (Timer timer : Timer.values()) {
-            if (timer.key().equals(key)) {
-                String least = DurationText.format(timer.least());
-                return new Bounds(key, least, DurationText.format(timer.most()), fast, classic);
-            }
-        }
+    private static Bounds bounds(Timer timer) {
         return new Bounds(
-                key,
-                String.valueOf(TimerArithmetic.LEAST_CHALLENGE_FACTOR),
-                String.valueOf(TimerArithmetic.MOST_CHALLENGE_FACTOR),
-                fast,
-                classic);
+                timer.key(),
+                DurationText.format(timer.least()),
+                DurationText.format(timer.most()),
+                DurationText.format(timer.in(Timers.FAST)),
+                DurationText.format(timer.in(Timers.CLASSIC)));
     }
 
     private static List<Summand> summands(List<Outage.Term> terms) {

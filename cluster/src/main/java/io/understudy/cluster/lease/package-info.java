@@ -1,2 +1,0 @@
-/** The lease store on Hazelcast's CP subsystem. */
-package io.understudy.cluster.lease;

@@ -1,2 +1,0 @@
-/** The lease store for members that do not vote: through a voter, over the peer protocol. */
-package io.understudy.cluster.relay;

@@ -1,2 +1,0 @@
-/** Who votes in the consensus store, and that their number is kept up. */
-package io.understudy.cluster.voters;
