@@ -23,7 +23,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,11 +56,6 @@ class HeartbeatTest {
                 @Override
                 public void reportChanged(NodeName peer, long boot, long version) {
                     events.add(peer + " report " + version);
-                }
-
-                @Override
-                public void hinted(NodeName peer, byte[] hint) {
-                    events.add(peer + " hint " + Arrays.toString(hint));
                 }
 
                 @Override
@@ -100,18 +94,17 @@ class HeartbeatTest {
     }
 
     @Test
-    void nudgesReportsAndHintsArriveAtOnce() throws IOException {
+    void nudgesAndReportsArriveAtOnce() throws IOException {
         Heartbeat alpha = start(ALPHA, SECRET, "0.1.0", System::nanoTime);
         Heartbeat beta = start(BETA, SECRET, "0.2.0", System::nanoTime);
         heard(alpha, BETA);
         heard(beta, ALPHA);
         beta.report(7);
-        beta.hint(new byte[] {1, 2, 3});
+
         beta.nudge();
         eventually("the nudge", () -> events.contains("beta nudged"));
         assertTrue(events.contains("beta report 7"), events.toString());
         assertTrue(events.contains("beta runs 0.2.0"), events.toString());
-        assertTrue(events.contains("beta hint [1, 2, 3]"), events.toString());
     }
 
     @Test
@@ -142,10 +135,7 @@ class HeartbeatTest {
         // Each kind once: on a starved host a peer may fall silent more than once.
         assertEquals(
                 List.of("beta HEARD", "beta SILENT", "beta restarted"),
-                events.stream()
-                        .filter(e -> !e.contains("report") && !e.contains("hint"))
-                        .distinct()
-                        .toList());
+                events.stream().filter(e -> !e.contains("report")).distinct().toList());
     }
 
     @Test

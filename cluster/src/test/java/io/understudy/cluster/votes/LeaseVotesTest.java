@@ -11,19 +11,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.testing.ChildJvm;
 import io.understudy.cluster.testing.TestNodes;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.timing.Timers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,31 +58,26 @@ class LeaseVotesTest {
         members.forEach(VotingMember::close);
     }
 
-    private static LeaseRecord claimed(NodeName node, long epoch) {
-        return LeaseRecord.claimed(node, new Epoch(epoch), LEASE);
-    }
-
     @Test
     void of_two_claims_one_wins_and_what_it_releases_is_free_at_once_with_its_epoch()
             throws IOException {
         VotingMember alpha = start(ALPHA);
         VotingMember beta = start(BETA);
         start(WITNESS);
-        eventually("a first lease", () -> alpha.claim(WEB, claimed(ALPHA, 2)).isPresent());
+        eventually("a first lease", () -> alpha.claim(WEB, 2).isPresent());
 
-        assertTrue(beta.write(WEB, beta.read(WEB), claimed(BETA, 4)).isEmpty());
-        assertEquals(Optional.of(ALPHA), beta.read(WEB).flatMap(LeaseRecord::holder));
-        LeaseRecord held = alpha.read(WEB).orElseThrow();
-        alpha.write(WEB, Optional.of(held), held.released());
-        eventually("seen", () -> beta.read(WEB).flatMap(LeaseRecord::holder).isEmpty());
+        assertTrue(beta.hold(WEB, 4).isEmpty());
+        assertEquals(Optional.of(ALPHA), beta.read(WEB).flatMap(Lease::holder));
+        alpha.votes.release(WEB);
+        eventually("seen", () -> beta.read(WEB).flatMap(Lease::holder).isEmpty());
         assertEquals(new Epoch(2), beta.read(WEB).orElseThrow().epoch());
-        assertTrue(beta.claim(WEB, claimed(BETA, 4)).isPresent());
+        assertTrue(beta.claim(WEB, 4).isPresent());
 
         for (int i = 0; i < 8; i++) {
             InstanceName one = InstanceName.of("i" + i);
             CompletableFuture<Optional<Long>> theirs =
-                    CompletableFuture.supplyAsync(() -> beta.claim(one, claimed(BETA, 2)));
-            boolean mine = alpha.claim(one, claimed(ALPHA, 2)).isPresent();
+                    CompletableFuture.supplyAsync(() -> beta.claim(one, 2));
+            boolean mine = alpha.claim(one, 2).isPresent();
             assertFalse(mine && theirs.join().isPresent(), "both won " + one);
         }
     }
@@ -95,37 +88,36 @@ class LeaseVotesTest {
         start(nodes.wide(BETA));
         start(nodes.wide(WITNESS));
         VotingMember gamma = start(nodes.wide(GAMMA));
-        eventually("a first lease", () -> gamma.claim(WEB, claimed(GAMMA, 2)).isPresent());
+        eventually("a first lease", () -> gamma.claim(WEB, 2).isPresent());
 
         eventually(
                 "alpha sees it",
-                () -> alpha.read(WEB).flatMap(LeaseRecord::holder).equals(Optional.of(GAMMA)));
-        assertTrue(alpha.write(WEB, alpha.read(WEB), claimed(ALPHA, 4)).isEmpty());
-        LeaseRecord held = gamma.read(WEB).orElseThrow();
-        gamma.write(WEB, Optional.of(held), held.released());
-        eventually("free", () -> alpha.claim(WEB, claimed(ALPHA, 4)).isPresent());
+                () -> alpha.read(WEB).flatMap(Lease::holder).equals(Optional.of(GAMMA)));
+        assertTrue(alpha.hold(WEB, 4).isEmpty());
+        gamma.votes.release(WEB);
+        eventually("free", () -> alpha.claim(WEB, 4).isPresent());
         eventually(
                 "gamma sees it",
-                () -> gamma.read(WEB).flatMap(LeaseRecord::holder).equals(Optional.of(ALPHA)));
+                () -> gamma.read(WEB).flatMap(Lease::holder).equals(Optional.of(ALPHA)));
     }
 
     @Test
     void without_a_majority_nothing_is_won_and_no_call_blocks() throws IOException {
         VotingMember alpha = start(ALPHA);
         VotingMember beta = start(BETA);
-        eventually("two are enough", () -> alpha.claim(WEB, claimed(ALPHA, 2)).isPresent());
+        eventually("two are enough", () -> alpha.claim(WEB, 2).isPresent());
         end(beta);
 
-        long begun = System.nanoTime();
-        InstanceName other = InstanceName.of("other");
-        CompletableFuture<Boolean> write =
-                alpha.leases
-                        .compareAndSet(other, Optional.empty(), claimed(ALPHA, 2))
+        CompletableFuture<LeaseOutcome> claim =
+                alpha.votes
+                        .hold(InstanceName.of("other"), new Epoch(2), LEASE)
                         .toCompletableFuture();
 
-        assertTrue(System.nanoTime() - begun < Duration.ofMillis(500).toNanos(), "it blocked");
-        assertFalse(write.handle((written, error) -> error == null && written).join());
-        eventually("its lease ends", () -> alpha.read(WEB).isEmpty());
+        assertFalse(claim.isDone(), "it blocked");
+        assertEquals(LeaseOutcome.UNANSWERED, claim.join());
+        assertEquals(Optional.empty(), alpha.read(WEB));
+        eventually("no majority", () -> !alpha.votes.state().majority());
+        assertEquals(List.of(ALPHA), alpha.votes.state().voting());
     }
 
     @Test
@@ -134,19 +126,20 @@ class LeaseVotesTest {
         VotingMember alpha = start(ALPHA);
         VotingMember beta = start(BETA);
         VotingMember witness = start(WITNESS);
-        eventually("a first lease", () -> alpha.claim(WEB, claimed(ALPHA, 2)).isPresent());
+        eventually("a first lease", () -> alpha.claim(WEB, 2).isPresent());
         end(witness);
-        LeaseRecord held = alpha.read(WEB).orElseThrow();
-        assertTrue(alpha.write(WEB, Optional.of(held), held.renewed()).isPresent());
+        assertTrue(alpha.hold(WEB, 2).isPresent());
+        eventually(
+                "the witness is missed",
+                () -> alpha.hold(WEB, 2).isPresent() && !alpha.votes.state().redundant());
 
-        VotingMember again = start(WITNESS);
+        start(WITNESS);
 
         eventually(
-                "told",
-                () -> again.read(WEB).flatMap(LeaseRecord::holder).equals(Optional.of(ALPHA)));
-        assertTrue(beta.write(WEB, beta.read(WEB), claimed(BETA, 4)).isEmpty());
-        LeaseRecord renewed = held.renewed();
-        assertTrue(alpha.write(WEB, Optional.of(renewed), renewed.renewed()).isPresent());
+                "it votes again",
+                () -> alpha.hold(WEB, 2).isPresent() && alpha.votes.state().redundant());
+        end(beta);
+        assertTrue(alpha.hold(WEB, 2).isPresent(), "by the vote of the new witness");
     }
 
     @Test
@@ -160,10 +153,7 @@ class LeaseVotesTest {
                 eventually("beta holds", () -> Files.exists(notes));
                 eventually(
                         "alpha sees it",
-                        () ->
-                                alpha.read(WEB)
-                                        .flatMap(LeaseRecord::holder)
-                                        .equals(Optional.of(BETA)));
+                        () -> alpha.read(WEB).flatMap(Lease::holder).equals(Optional.of(BETA)));
                 beta.signal(signal);
                 long lost = System.nanoTime();
 
@@ -172,7 +162,7 @@ class LeaseVotesTest {
                         "alpha takes over after " + signal,
                         () -> {
                             begun[0] = System.nanoTime();
-                            return alpha.claim(WEB, claimed(ALPHA, 100)).isPresent();
+                            return alpha.claim(WEB, 100).isPresent();
                         });
 
                 long won = System.nanoTime();
@@ -187,22 +177,22 @@ class LeaseVotesTest {
                 }
                 beta.signal("CONT");
             }
-            LeaseRecord held = alpha.read(WEB).orElseThrow();
-            alpha.write(WEB, Optional.of(held), held.released());
+            alpha.votes.release(WEB);
         }
     }
 
     @Test
-    void a_member_whose_leases_are_kept_elsewhere_starts_with_a_damaged_file() throws IOException {
-        NodeConfiguration node = nodes.node(ALPHA);
-        Path file = Files.createDirectories(directory.resolve("leases")).resolve("votes.json");
-        Files.writeString(file, "{");
-        try (Peering peering =
-                new Peering(node, directory, TestNodes.SECRET, "1.0", Timers.FAST, alarm -> {})) {
-            assertTrue(
-                    LeaseVotes.answering(node, directory, peering, Duration.ofSeconds(1))
-                            .isEmpty());
-        }
+    void a_voter_with_a_damaged_file_starts_and_votes_once_both_others_have_told_it()
+            throws IOException {
+        Path leases = directory.resolve(WITNESS.value()).resolve("leases");
+        Files.writeString(Files.createDirectories(leases).resolve("votes.json"), "{");
+        VotingMember alpha = start(ALPHA);
+        start(WITNESS);
+        assertEquals(Optional.empty(), alpha.hold(WEB, 2), "it may have given that vote away");
+
+        start(BETA);
+
+        eventually("all three vote", () -> alpha.votes.state().redundant());
     }
 
     private ChildJvm holder(Path notes) throws IOException {

@@ -5,8 +5,9 @@ import io.understudy.cluster.testing.TestNodes;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
-import io.understudy.core.lease.LeaseStore;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
+import io.understudy.core.lease.Leases;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
@@ -14,9 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** A member on loopback, in this process or in one of its own that can be killed. */
@@ -24,11 +25,9 @@ final class VotingMember implements AutoCloseable {
 
     static final Duration LEASE = Duration.ofMillis(1500);
     static final InstanceName WEB = InstanceName.of("web");
-    private static final Duration LIMIT = Duration.ofMillis(1000);
 
     private final Peering peering;
-    private final LeaseVotes votes;
-    final LeaseStore leases;
+    final LeaseVotes votes;
 
     VotingMember(NodeConfiguration node, Path data) throws IOException {
         Files.createDirectories(data);
@@ -37,53 +36,39 @@ final class VotingMember implements AutoCloseable {
                 new LeaseVotes(
                         node,
                         data,
-                        false,
-                        peering.server(),
-                        peering.client(),
-                        peering.heartbeat(),
-                        member -> false,
-                        Clock.systemUTC(),
+                        TestNodes.SECRET,
+                        peering,
                         System::nanoTime,
-                        new Moment(System.nanoTime()),
-                        LIMIT);
-        leases = votes.leases();
+                        new Moment(System.nanoTime()));
         peering.start();
         votes.start();
     }
 
     /** Claims or renews; returns until when that may be counted on, empty if it was not given. */
-    Optional<Long> write(InstanceName instance, Optional<LeaseRecord> expected, LeaseRecord next) {
+    Optional<Long> hold(InstanceName instance, long epoch) {
         long asked = System.nanoTime();
-        try {
-            boolean written =
-                    leases.compareAndSet(instance, expected, next)
-                            .toCompletableFuture()
-                            .get(5, TimeUnit.SECONDS);
-            return written ? Optional.of(asked + next.length().toNanos()) : Optional.empty();
-        } catch (Exception e) {
-            return Optional.empty();
-        }
+        LeaseOutcome outcome = answer(votes.hold(instance, new Epoch(epoch), LEASE));
+        return Optional.of(asked + Leases.right(LEASE).toNanos())
+                .filter(until -> outcome == LeaseOutcome.GIVEN);
     }
 
-    /** Returns what this member knows; empty also if it cannot say. */
-    Optional<LeaseRecord> read(InstanceName instance) {
-        try {
-            return leases.read(instance).toCompletableFuture().get(5, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            return Optional.empty();
-        }
+    /** Returns what this member reads; empty if two voters do not answer. */
+    Optional<Lease> read(InstanceName instance) {
+        return answer(votes.read(instance));
     }
 
-    /** Claims an instance if nobody holds it, or its holder has been silent for long enough. */
-    Optional<Long> claim(InstanceName instance, LeaseRecord next) {
-        Optional<LeaseRecord> before = read(instance);
-        boolean over =
-                before.flatMap(LeaseRecord::holder).isEmpty()
-                        || leases.knownSince(instance, before)
-                                .map(since -> since.plus(LEASE.multipliedBy(5).dividedBy(4)))
-                                .filter(end -> end.nanos() - System.nanoTime() < 0)
-                                .isPresent();
-        return over ? write(instance, before, next) : Optional.empty();
+    /** Claims an instance if it is free, and gives a claim in vain up. */
+    Optional<Long> claim(InstanceName instance, long epoch) {
+        Optional<Long> until =
+                read(instance).filter(Lease::isFree).flatMap(free -> hold(instance, epoch));
+        if (until.isEmpty()) {
+            votes.release(instance);
+        }
+        return until;
+    }
+
+    private static <T> T answer(CompletionStage<T> asked) {
+        return asked.toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
     }
 
     @Override
@@ -103,9 +88,9 @@ final class VotingMember implements AutoCloseable {
         Path notes = Path.of(arguments[3]);
         long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         try (VotingMember member = new VotingMember(nodes.node(name), Path.of(arguments[2]))) {
-            for (long epoch = 2; System.nanoTime() - end < 0; epoch += 2) {
-                LeaseRecord next = LeaseRecord.claimed(name, new Epoch(epoch), LEASE);
-                Optional<Long> until = member.claim(WEB, next);
+            for (long epoch = 2; System.nanoTime() - end < 0; epoch++) {
+
+                Optional<Long> until = member.claim(WEB, epoch);
                 while (until.filter(u -> u - System.nanoTime() > 0).isPresent()) {
                     Files.writeString(
                             notes,
@@ -113,11 +98,9 @@ final class VotingMember implements AutoCloseable {
                             StandardOpenOption.CREATE,
                             StandardOpenOption.APPEND);
                     TimeUnit.MILLISECONDS.sleep(200);
-                    LeaseRecord renewed = next.renewed();
-                    until = member.write(WEB, Optional.of(next), renewed);
-                    next = renewed;
+                    until = member.hold(WEB, epoch);
                 }
-                member.leases.letGo(WEB, new Epoch(epoch));
+                member.votes.release(WEB);
                 TimeUnit.MILLISECONDS.sleep(20);
             }
         }

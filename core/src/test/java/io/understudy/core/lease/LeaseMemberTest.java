@@ -24,7 +24,6 @@ class LeaseMemberTest {
     private static final NodeName WITNESS = NodeName.of("witness");
     private static final InstanceName WEB = InstanceName.of("web");
     private static final Duration LEASE = Duration.ofMillis(1200);
-    private static final Duration EVERY = Duration.ofMillis(200);
 
     /** A lease of 1200 ms may be counted on for 900. */
     private static final long RIGHT = 900;
@@ -70,7 +69,7 @@ class LeaseMemberTest {
     }
 
     private void claim(long now) {
-        assertTrue(alpha.claim(WEB, new Epoch(2), LEASE, EVERY, at(now)));
+        assertTrue(alpha.claim(WEB, new Epoch(2), LEASE, at(now)));
     }
 
     @Test
@@ -83,11 +82,6 @@ class LeaseMemberTest {
 
         assertEquals(Optional.of(at(10 + RIGHT)), alpha.heldUntil(WEB, at(100)));
         assertEquals(Optional.empty(), alpha.heldUntil(WEB, at(10 + RIGHT)));
-    }
-
-    @Test
-    void a_lease_is_asked_for_that_is_long_enough_for_the_right() {
-        assertEquals(1200, LeaseMember.lengthFor(Duration.ofMillis(RIGHT)).toMillis());
     }
 
     @Test
@@ -130,7 +124,7 @@ class LeaseMemberTest {
                         1,
                         at(0),
                         Duration.ZERO);
-        gamma.claim(WEB, new Epoch(2), LEASE, EVERY, at(0));
+        gamma.claim(WEB, new Epoch(2), LEASE, at(0));
         LeaseList list = gamma.list(at(0), at(0));
         gamma.answered(granted(BETA, 3, list), at(1));
         gamma.answered(answer(WITNESS, 3, list, Map.of(BETA, 4L), Map.of()), at(2));
@@ -146,13 +140,14 @@ class LeaseMemberTest {
         claim(0);
         alpha.list(at(0), at(0));
 
-        assertEquals(Optional.of(at(200)), alpha.due(at(100)));
+        alpha.awaits(false, true);
+        assertEquals(Optional.of(at(50)), alpha.due(at(10)));
         alpha.due(at(999));
         assertTrue(alpha.lists(WEB), "nobody refused it: the voters may only be slow");
         assertEquals(Optional.of(at(1000)), alpha.due(at(1000)));
         assertFalse(alpha.lists(WEB));
-        assertFalse(alpha.claim(WEB, new Epoch(4), LEASE, EVERY, at(1049)));
-        assertTrue(alpha.claim(WEB, new Epoch(4), LEASE, EVERY, at(1050)));
+        assertFalse(alpha.claim(WEB, new Epoch(4), LEASE, at(1049)));
+        assertTrue(alpha.claim(WEB, new Epoch(4), LEASE, at(1050)));
     }
 
     @Test
@@ -162,7 +157,7 @@ class LeaseMemberTest {
 
         claim(1);
 
-        assertEquals(Optional.of(at(5)), alpha.due(at(1)));
+        assertEquals(Optional.of(at(6)), alpha.due(at(1)));
     }
 
     @Test
@@ -234,7 +229,7 @@ class LeaseMemberTest {
     }
 
     @Test
-    void the_list_is_repeated_until_all_voters_have_taken_it_and_as_long_as_something_is_held() {
+    void the_list_is_repeated_until_all_voters_have_taken_it() {
         LeaseList first = alpha.list(at(0), at(0));
         assertEquals(Optional.of(at(400)), alpha.due(at(1)));
         alpha.answered(granted(BETA, 3, first), at(1));
@@ -245,6 +240,6 @@ class LeaseMemberTest {
 
         assertEquals(Optional.of(at(10)), alpha.due(at(10)));
         alpha.list(at(10), at(10));
-        assertEquals(Optional.of(at(210)), alpha.due(at(11)));
+        assertEquals(Optional.of(at(410)), alpha.due(at(11)));
     }
 }

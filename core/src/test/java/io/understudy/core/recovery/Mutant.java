@@ -1,11 +1,9 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
-import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,43 +26,8 @@ public enum Mutant {
             () ->
                     new Rules() {
                         @Override
-                        boolean leaseOver(Moment now, Moment until, Duration margin) {
+                        boolean leaseOver(Moment now, Moment until) {
                             return now.isAfter(until.plus(Duration.ofSeconds(4)));
-                        }
-                    }),
-    /** R3: challenges after half a lease. */
-    CHALLENGES_TOO_EARLY(
-            () ->
-                    new Rules() {
-                        @Override
-                        boolean mayChallenge(
-                                Moment seen, Moment asked, Timers timers, Duration counted) {
-                            return asked.since(seen).compareTo(timers.lease().dividedBy(4)) >= 0;
-                        }
-                    }),
-    /** R3: counts a record from before its holder said that it was about to write it. */
-    COUNTS_FROM_BEFORE_THE_WORD(
-            () ->
-                    new Rules() {
-                        @Override
-                        Moment seenSince(Optional<Moment> known, Moment started, Moment now) {
-                            return known.map(k -> k.minus(Duration.ofMillis(2500))).orElse(now);
-                        }
-                    }),
-    /** R4: claims right after a start. */
-    CLAIMS_WITHOUT_WATCHING(
-            () ->
-                    new Rules() {
-                        @Override
-                        boolean watched(
-                                Moment started, Moment asked, Timers timers, Duration counted) {
-                            return true;
-                        }
-
-                        @Override
-                        boolean mayChallenge(
-                                Moment seen, Moment asked, Timers timers, Duration counted) {
-                            return true;
                         }
                     }),
     /** R5: promotes a copy that lacks acknowledged writes. */
@@ -87,7 +50,7 @@ public enum Mutant {
 
                         @Override
                         Epoch nextEpoch(Epoch latest) {
-                            return new Epoch(Math.max(2, latest.value()));
+                            return new Epoch(Math.max(1, latest.value()));
                         }
                     }),
     /** R7: relaxes replication before recording it. */
@@ -123,16 +86,7 @@ public enum Mutant {
                     new Rules() {
                         @Override
                         Epoch nextEpoch(Epoch latest) {
-                            return new Epoch(Math.max(2, latest.value()));
-                        }
-                    }),
-    /** R11: a provisional tenure never ends. */
-    PROVISIONAL_FOR_EVER(
-            () ->
-                    new Rules() {
-                        @Override
-                        Moment provisionalUntil(Moment asked, Moment now, Duration length) {
-                            return now.plus(Duration.ofSeconds(60));
+                            return new Epoch(Math.max(1, latest.value()));
                         }
                     }),
     /** R12: gives the lease back before it has stopped. */
@@ -171,15 +125,6 @@ public enum Mutant {
                             return false;
                         }
                     }),
-    /** R17: waits by its own timers, whatever the holder counts on. */
-    WAITS_BY_ITS_OWN_TIMERS(
-            () ->
-                    new Rules() {
-                        @Override
-                        Duration counted(Duration byHolder) {
-                            return Duration.ZERO;
-                        }
-                    }),
     /** R18: takes over where a volume has failed. */
     TAKES_OVER_ON_A_BAD_VOLUME(
             () ->
@@ -196,15 +141,6 @@ public enum Mutant {
                         @Override
                         boolean believesOnlyWhatAnswers() {
                             return false;
-                        }
-                    }),
-    /** R20: takes an old word for one about what the peer holds now. */
-    BELIEVES_AN_OLD_WORD(
-            () ->
-                    new Rules() {
-                        @Override
-                        boolean letGo(LeaseRecord record, Event.PeerLetGo word) {
-                            return record.isHeldBy(word.node());
                         }
                     }),
     /** R21: goes on without a majority though another may serve. */

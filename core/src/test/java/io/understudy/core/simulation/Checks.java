@@ -92,12 +92,11 @@ final class Checks {
                                         e instanceof Effect.Tell t
                                                 && "not renewed in time"
                                                         .equals(t.details().get("why")));
-        boolean paused = now - node.decidedAt > 400_000_000L;
+        boolean paused = now - node.decidedAt > 250_000_000L;
         if (silenced
                 && before.phase() == Phase.ACTIVE
                 && after.phase() == Phase.KILLING
                 && !before.stopping()
-                && !before.provisional()
                 && !paused
                 && node.recovery.settings().goesOn()
                 && pinnedOnDisks(node, before.epoch())) {
@@ -108,7 +107,7 @@ final class Checks {
     /** By the disks, and nothing else on its way to them. */
     private boolean pinnedOnDisks(SimNode node, Epoch epoch) {
         Set<NodeName> alone = Set.of(NodeName.of(node.name));
-        return sim.store.voters().stream()
+        return sim.leases.voting.stream()
                                 .filter(v -> v.entry.filter(e -> pins(e, epoch, alone)).isPresent())
                                 .count()
                         >= 2
@@ -340,7 +339,6 @@ final class Checks {
                         && !active.serviceBroken
                         && !active.volumeBad
                         && active.situation.degraded().isEmpty()
-                        && !active.situation.provisional()
                         && standby.situation.phase() == Phase.STANDBY
                         && sim.openRequests.isEmpty();
         boolean whole =

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.SplittableRandom;
 
@@ -21,8 +20,7 @@ final class FaultSchedule {
                     Map.of(
                             Timer.LEASE, Duration.ofSeconds(6),
                             Timer.LEASE_MARGIN, Duration.ofSeconds(2),
-                            Timer.RENEW_EVERY, Duration.ofMillis(600)),
-                    OptionalDouble.empty());
+                            Timer.RENEW_EVERY, Duration.ofMillis(600)));
 
     private final Simulation sim;
     private final World world;
@@ -148,7 +146,7 @@ final class FaultSchedule {
         sim.other.ifPresent(o -> cut(start, lasts, o.name, node.name, !deaf));
     }
 
-    /** The holder dies; who took over on proof is cut off before it can be confirmed. */
+    /** The holder dies; the node that took over on proof is cut off soon afterwards. */
     private void takerIsolated(long start, Duration lasts, SimNode holder) {
         SimNode taker = sim.peerOf(holder);
         long cutFrom = start + Duration.ofMillis(world.millis(350, 1_500)).toNanos();
@@ -250,7 +248,6 @@ final class FaultSchedule {
             world.tell("start " + node.name);
             node.endChildren();
             node.boot();
-            sim.store.returned(node);
         }
     }
 
@@ -264,7 +261,6 @@ final class FaultSchedule {
             world.tell("kill " + voter.name);
             voter.running = false;
             voter.boot++;
-            sim.store.died(voter);
         }
     }
 
@@ -272,8 +268,7 @@ final class FaultSchedule {
         if (!voter.running) {
             world.tell("start " + voter.name);
             voter.running = true;
-            sim.votes.ifPresent(v -> v.start(voter));
-            sim.store.returned(voter);
+            sim.leases.start(voter);
         }
     }
 

@@ -21,8 +21,7 @@ class GoingOnTest {
             Simulation sim = new Simulation(seed, Mutant.NONE, false);
             boolean data = sim.data.present() == database && (!database || sim.goesOn());
             if (sim.continues && data && sim.automatic && sim.other.isEmpty()) {
-                sim.alpha.boot();
-                sim.beta.boot();
+                sim.boot();
                 sim.pass(Duration.ofSeconds(8));
                 if (sim.alpha.situation.phase() == Phase.ACTIVE && sim.checks.settled()) {
                     return sim;

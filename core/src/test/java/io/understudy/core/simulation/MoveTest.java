@@ -12,6 +12,7 @@ import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Mutant;
 import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.recovery.Phase;
+import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -36,8 +37,7 @@ class MoveTest {
         for (long seed = 1; seed < 100; seed++) {
             Simulation sim = new Simulation(seed, Mutant.NONE, false);
             if (sim.data.synchronous() && sim.automatic && sim.other.isEmpty()) {
-                sim.alpha.boot();
-                sim.beta.boot();
+                sim.boot();
                 sim.pass(Duration.ofSeconds(8));
                 if (sim.alpha.situation.phase() == Phase.ACTIVE && sim.checks.settled()) {
                     return sim;
@@ -79,9 +79,10 @@ class MoveTest {
         // The last beat is at most one interval older than the death; clocks differ by 2 %.
         long start = move.ends().get(MovePhase.START);
         assertTrue(Math.abs(start - serves) < 120 + serves / 40, start + " of " + serves);
-        // For the store's election, and then for the lease: how much for which is the store's.
-        long waited = move.ends().get(MovePhase.FENCE) - move.ends().get(MovePhase.DETECT);
-        assertTrue(waited > 1_500, "waits out the lease: " + move);
+        Duration least = Timers.FAST.lease().minus(Timers.FAST.renewEvery()).minusMillis(50);
+        assertTrue(
+                move.ends().get(MovePhase.FENCE) > least.toMillis(),
+                "waits out the lease: " + move);
     }
 
     @Test

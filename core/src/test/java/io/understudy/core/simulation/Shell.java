@@ -15,34 +15,12 @@ final class Shell {
 
     void carryOut(SimNode node, Effect effect) {
         long born = node.boot;
-        if (effect instanceof Effect.ReadLease && sim.votes.isPresent()) {
-            sim.votes.get().read(node);
-        } else if (effect instanceof Effect.WriteLease w && sim.votes.isPresent()) {
-            sim.votes.get().write(node, w.expected(), w.next());
-        } else if (effect instanceof Effect.ReadLease) {
-            sim.store.read(
-                    node,
-                    r ->
-                            node.answer(
-                                    born,
-                                    r.<Event>map(
-                                                    seen ->
-                                                            new Event.LeaseRead(
-                                                                    seen.record(),
-                                                                    sim.words.knownSince(
-                                                                            node, seen)))
-                                            .orElse(new Event.LeaseUnknown("no answer"))));
-        } else if (effect instanceof Effect.WriteLease w) {
-            sim.store.write(
-                    node,
-                    sim.words.begin(node),
-                    w.expected(),
-                    w.next(),
-                    r ->
-                            node.answer(
-                                    born,
-                                    r.<Event>map(Event.LeaseWritten::new)
-                                            .orElse(new Event.LeaseUnknown("no answer"))));
+        if (effect instanceof Effect.ReadLease) {
+            sim.leases.read(node);
+        } else if (effect instanceof Effect.HoldLease h) {
+            sim.leases.hold(node, h.epoch(), h.length());
+        } else if (effect instanceof Effect.ReleaseLease) {
+            sim.leases.release(node);
         } else if (effect instanceof Effect.ReadLedger) {
             sim.ledger.read(
                     node,
@@ -68,8 +46,7 @@ final class Shell {
             node.lane.execute(e);
         } else if (effect instanceof Effect.Nudge) {
             sim.nudge(node);
-        } else if (effect instanceof Effect.LeadHere) {
-            sim.store.leadAt(node);
+
         } else if (effect instanceof Effect.Tell t) {
             sim.world.tell(node.name + " says " + t.code() + " " + t.details());
         } else if (effect instanceof Effect.Conclude c) {

@@ -27,7 +27,6 @@ class SimHost {
     /** No power: nothing answers, not even a refusal. */
     boolean powered = true;
 
-    boolean votes;
     long boot;
 
     // The ledger on the disk.

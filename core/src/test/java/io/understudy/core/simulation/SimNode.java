@@ -4,7 +4,6 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
@@ -122,7 +121,7 @@ final class SimNode extends SimHost {
         long born = boot;
         world.after(Duration.ofMillis(100), () -> beat(born));
         world.after(Duration.ofMillis(200), () -> observe(born));
-        sim.votes.ifPresent(v -> v.start(this));
+        sim.leases.start(this);
         holdAsKept();
         post(new Event.Start());
     }
@@ -149,7 +148,7 @@ final class SimNode extends SimHost {
         boot++;
         lane.clear();
         sim.forgetRequests(this);
-        sim.store.died(this);
+
         world.after(world.between(5, 60), this::endChildrenIfDown);
     }
 
@@ -166,7 +165,7 @@ final class SimNode extends SimHost {
     }
 
     void powerOff() {
-        boolean was = running;
+
         sim.forgetRequests(this);
         running = false;
         powered = false;
@@ -175,9 +174,6 @@ final class SimNode extends SimHost {
         boot++;
         lane.clear();
         endChildren();
-        if (was) {
-            sim.store.died(this);
-        }
     }
 
     void unfreezeIfFrozen() {
@@ -240,9 +236,6 @@ final class SimNode extends SimHost {
                             + situation.epoch());
         }
         timing.look(was, event, now);
-        situation
-                .letGo(NodeName.of(name))
-                .ifPresent(epoch -> sim.votes.ifPresent(v -> v.letGo(this, epoch)));
         long life = boot;
         for (Effect effect : decision.effects()) {
             if (crashAfterEffects > 0 && --crashAfterEffects == 0) {
@@ -338,10 +331,10 @@ final class SimNode extends SimHost {
         }
         heardAt = clock();
         peerBoot = from.boot;
-        sim.votes.ifPresent(v -> v.heard(this, from));
         if (contact != Contact.HEARD) {
+            sim.leases.heard(this, from);
             contact = Contact.HEARD;
-            post(new Event.PeerContact(Contact.HEARD, moment()));
+            post(new Event.PeerContact(Contact.HEARD));
         }
         post(report);
     }
@@ -350,10 +343,13 @@ final class SimNode extends SimHost {
         long silence = now - heardAt;
         if (contact == Contact.HEARD && silence > 800_000_000L) {
             contact = Contact.SILENT;
-            post(new Event.PeerContact(Contact.SILENT, moment()));
+            post(new Event.PeerContact(Contact.SILENT));
         }
-        boolean wanted = contact != Contact.GONE || situation.provisional();
-        if (wanted && silence > 250_000_000L && !asking) {
+        boolean away = contact != Contact.HEARD && silence > 250_000_000L;
+        if (away != situation.peerAway()) {
+            post(new Event.PeerAway(away));
+        }
+        if (contact != Contact.GONE && silence > 250_000_000L && !asking) {
             askForProof();
         }
     }
@@ -381,15 +377,17 @@ final class SimNode extends SimHost {
                     if (refused && born == boot) {
                         contact = Contact.GONE;
                         peerBoot = peer.boot;
-                        sim.votes.ifPresent(v -> v.proven(this, peer, asked));
-                        post(new Event.PeerContact(Contact.GONE, asked));
+                        sim.leases.proven(this, peer, asked);
+                        post(new Event.PeerContact(Contact.GONE));
                     }
                 });
     }
 
-    /** Its process hangs, its guard does not, and it has been still for most of a lease. */
+    /**
+     * Its process hangs, its guard does not, and it has been still for as long as a right lasts.
+     */
     private boolean fenceable() {
-        long patience = recovery.settings().timers().lease().toNanos() * 6 / 10;
+        long patience = recovery.settings().timers().right().toNanos();
         return hung && powered && !frozen && sim.guarded && clock() - loopAt > patience;
     }
 
@@ -403,7 +401,6 @@ final class SimNode extends SimHost {
                     () -> {
                         if (!peer.running && peer.powered) {
                             peer.boot();
-                            sim.store.returned(peer);
                         }
                     });
         }

@@ -1,6 +1,5 @@
 package io.understudy.core.simulation;
 
-import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Event;
@@ -17,12 +16,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * One run: two nodes, a witness, a lease store, a ledger, a replicated database, clients; faults by
+ * One run: two nodes, a witness, their votes, a ledger, a replicated database, clients; faults by
  * seed; the invariants after every event. The same seed always gives the same run.
  */
 public final class Simulation {
@@ -48,11 +46,7 @@ public final class Simulation {
     /** A voter of another group, in whose place one of the two nodes does not vote, if any. */
     final Optional<SimHost> other;
 
-    final StoreModel store;
-
-    /** Leases by votes, in place of the store; empty: the store keeps them. */
-    final Optional<VotedModel> votes;
-
+    final LeaseModel leases;
     final LedgerModel ledger;
     final Checks checks;
     final Shell shell;
@@ -72,7 +66,6 @@ public final class Simulation {
     /** Nodes are told at times that all voters are there though one is not. */
     final boolean lies;
 
-    final WriteWords words = new WriteWords(this);
     final Set<String> openRequests = new HashSet<>();
     final Set<String> moves = new HashSet<>();
     long holdUntil;
@@ -84,13 +77,6 @@ public final class Simulation {
 
     /** Prepares a run. */
     public Simulation(long seed, Mutant mutant, boolean tells) {
-        this(seed, mutant, tells, false);
-    }
-
-    /**
-     * @param voted whether leases are kept by votes
-     */
-    Simulation(long seed, Mutant mutant, boolean tells, boolean voted) {
         this.seed = seed;
         this.mutant = mutant;
         this.world = new World(seed, tells);
@@ -103,8 +89,7 @@ public final class Simulation {
                 Timers.FAST.with(
                         Map.of(
                                 Timer.FALLBACK_HEALTHY,
-                                Duration.ofMillis(world.chance(0.7) ? 3_000 : 0)),
-                        OptionalDouble.empty());
+                                Duration.ofMillis(world.chance(0.7) ? 3_000 : 0)));
         Settings.Data usual =
                 world.chance(0.15)
                         ? Settings.Data.NONE
@@ -123,8 +108,7 @@ public final class Simulation {
         List<SimHost> voters =
                 other.map(o -> List.of(o, shape.nextBoolean() ? alpha : beta, witness))
                         .orElse(List.of(alpha, beta, witness));
-        this.store = new StoreModel(world, voters, voted);
-        this.votes = voted ? Optional.of(new VotedModel(world, all(), voters)) : Optional.empty();
+        this.leases = new LeaseModel(world, all(), voters);
         this.ledger = new LedgerModel(world, voters);
         this.shell = new Shell(this);
     }
@@ -164,11 +148,11 @@ public final class Simulation {
                 continues);
     }
 
-    /** Store formed anew, watched, hand-over given up, a failed start retried, copied anew. */
+    /** The lease over, hand-over given up, a failed start retried, copied anew. */
     static Duration settleBound(Timers timers) {
-        Duration store = Duration.ofSeconds(8);
+
         Duration copy = Duration.ofSeconds(10);
-        return store.plus(timers.challengeWait())
+        return timers.lease()
                 .plus(timers.handOverLimit())
                 .plus(timers.failedRetry())
                 .plus(timers.startLimit())
@@ -190,7 +174,7 @@ public final class Simulation {
         }
         Event.PeerReport report = from.report();
         Optional<Timing.Ages> giving = from.timing.told();
-        Optional<Epoch> letGo = from.situation.letGo(NodeName.of(from.name));
+
         long born = from.boot;
         world.after(
                 Duration.ofNanos(200_000 + world.extraDelay * 1000),
@@ -198,9 +182,6 @@ public final class Simulation {
                     if (to.running && to.powered && from.boot == born) {
                         to.timing.heard(giving);
                         to.heard(from, report);
-                        letGo.filter(epoch -> to.awake())
-                                .map(epoch -> new Event.PeerLetGo(NodeName.of(from.name), epoch))
-                                .ifPresent(to::post);
                     }
                 });
     }
@@ -297,10 +278,7 @@ public final class Simulation {
     /** Runs faults and settling; throws {@link Checks.Violation} naming what broke. */
     public Result run() {
         faultsEnded = false;
-        votes.ifPresent(v -> v.start(witness));
-        votes.ifPresent(v -> other.ifPresent(v::start));
-        alpha.boot();
-        beta.boot();
+        boot();
         world.after(Duration.ofMillis(50), this::client);
         long faultsFrom = Duration.ofSeconds(6).toNanos();
         long faultsEnd = schedule.plan(faultsFrom);
@@ -308,6 +286,14 @@ public final class Simulation {
         faultsEnded = true;
         schedule.mend();
         return settle(faultsEnd);
+    }
+
+    /** Starts every member. */
+    void boot() {
+        leases.start(witness);
+        other.ifPresent(leases::start);
+        alpha.boot();
+        beta.boot();
     }
 
     /** Lets time pass, without faults of a schedule. */
@@ -352,8 +338,6 @@ public final class Simulation {
                                 + state(alpha)
                                 + "; beta "
                                 + state(beta)
-                                + "; record "
-                                + store.record()
                                 + "; requests "
                                 + openRequests);
             }
@@ -400,6 +384,8 @@ public final class Simulation {
                 + n.situation.contact()
                 + " running "
                 + n.running
+                + " lease "
+                + n.situation.lease()
                 + " epoch "
                 + n.situation.epoch()
                 + " ledger "

@@ -24,7 +24,7 @@ final class Told {
             return;
         }
         boolean lies = node.sim.lies && node.sim.policy.nextInt(4) == 0;
-        boolean now = !lies && node.sim.store.missing(node);
+        boolean now = !lies && node.sim.leases.missing(node);
         if (now != missing) {
             missing = now;
             node.post(new Event.Voters(now));

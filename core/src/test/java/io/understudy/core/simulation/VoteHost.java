@@ -35,6 +35,7 @@ final class VoteHost {
     final Map<InstanceName, Long> serving = new HashMap<>();
 
     private final Set<InstanceName> stopping = new HashSet<>();
+    private final Map<InstanceName, Long> renewals = new HashMap<>();
     private Duration disk = Duration.ZERO;
     private long life;
     private long wallError;
@@ -267,9 +268,32 @@ final class VoteHost {
                     boolean has = member.lists(instance);
                     if (!stopping.contains(instance) && !has && (free || blindly)) {
                         Epoch epoch = new Epoch(2 + world.now() / 1_000_000);
-                        member.claim(instance, epoch, length, length.dividedBy(5), now());
+                        hold(instance, epoch, length);
                     }
                 });
+    }
+
+    /** Claims or renews, and does so five times per lease for as long as the claim stands. */
+    private void hold(InstanceName instance, Epoch epoch, Duration length) {
+        member.claim(instance, epoch, length, now());
+        long token = renewals.merge(instance, 1L, Long::sum);
+        long born = boot;
+
+        world.after(
+                length.dividedBy(5),
+                () ->
+                        run(
+                                born,
+                                () -> {
+                                    boolean stands = member.heldUntil(instance, now()).isPresent();
+                                    boolean asks =
+                                            member.restsUntil(instance, now()).isEmpty()
+                                                    && member.lists(instance)
+                                                    && !serving.containsKey(instance);
+                                    if (token == renewals.get(instance) && (stands || asks)) {
+                                        hold(instance, epoch, length);
+                                    }
+                                }));
     }
 
     /** Holds an instance for another length from now on. */
@@ -279,7 +303,7 @@ final class VoteHost {
                 () -> {
                     if (member.heldUntil(instance, now()).isPresent()) {
                         Epoch epoch = new Epoch(2);
-                        member.claim(instance, epoch, length, length.dividedBy(5), now());
+                        hold(instance, epoch, length);
                     }
                 });
     }

@@ -4,12 +4,12 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.lease.LeaseVote;
-import io.understudy.core.lease.VotedStore;
+import io.understudy.core.lease.Leases;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.time.Moment;
+import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,27 +23,27 @@ import java.util.stream.Collectors;
 /**
  * Leases by votes under the recovery core: the product's members, and the messages between them.
  */
-final class VotedModel {
-
-    private static final Duration LIMIT = Duration.ofMillis(1000);
+final class LeaseModel {
 
     private final World world;
     private final List<SimHost> hosts;
+    final List<SimHost> voting;
     private final List<NodeName> names;
     private final Set<NodeName> voters;
     private final Map<SimHost, Process> processes = new HashMap<>();
     private final Map<SimHost, Duration> disks = new HashMap<>();
 
     /** A member in one life of its process. */
-    private record Process(long boot, LeaseMember member, VotedStore store, long[] token) {}
+    private record Process(long boot, LeaseMember member, Leases leases, long[] token) {}
 
     /**
      * @param hosts all members
      * @param voting those that vote
      */
-    VotedModel(World world, List<SimHost> hosts, List<SimHost> voting) {
+    LeaseModel(World world, List<SimHost> hosts, List<SimHost> voting) {
         this.world = world;
         this.hosts = hosts;
+        this.voting = voting;
         this.names = hosts.stream().map(host -> NodeName.of(host.name)).toList();
         this.voters =
                 voting.stream().map(host -> NodeName.of(host.name)).collect(Collectors.toSet());
@@ -63,22 +63,14 @@ final class VotedModel {
                         voters,
                         life,
                         now(host),
-                        disks.getOrDefault(host, Duration.ZERO));
-        VotedStore store =
-                new VotedStore(
-                        NodeName.of(host.name),
-                        member,
-                        () -> now(host),
-                        () -> reachesAnother(host),
-                        LIMIT);
-        processes.put(host, new Process(host.boot, member, store, new long[1]));
+                        disks.getOrDefault(host, Timers.FAST.lease()));
+        processes.put(host, new Process(host.boot, member, new Leases(member), new long[1]));
         look(host);
     }
 
-    private boolean reachesAnother(SimHost host) {
-        return hosts.stream()
-                .filter(other -> other != host && voters.contains(NodeName.of(other.name)))
-                .anyMatch(other -> other.running && world.both(host.name, other.name));
+    /** Returns whether, as {@code from} sees it, the loss of one more voter leaves no majority. */
+    boolean missing(SimHost from) {
+        return voting.stream().anyMatch(v -> !v.awake() || !world.both(from.name, v.name));
     }
 
     /** Does something in a process as soon as it is awake, unless it has ended by then. */
@@ -97,11 +89,11 @@ final class VotedModel {
 
     private void look(SimHost host) {
         Process process = processes.get(host);
-        process.store.look();
+        process.leases.look(now(host));
         Optional<Moment> due = process.member.due(now(host));
         Optional<Moment> first =
-                process.store
-                        .due()
+                process.leases
+                        .due(now(host))
                         .map(moment -> due.map(m -> Moment.earlier(m, moment)).orElse(moment))
                         .or(() -> due);
         long token = ++process.token[0];
@@ -120,10 +112,11 @@ final class VotedModel {
 
     private void list(SimHost host, Process process) {
         Moment now = now(host);
+        process.leases.look(now);
         if (process.member.due(now).filter(due -> !due.isAfter(now)).isEmpty()) {
             return;
         }
-        allow(host, process, LeaseMember.lengthFor(Duration.ofSeconds(6)));
+
         LeaseList list = process.member.list(now, now);
         for (SimHost other : hosts) {
             if (other != host && voters.contains(NodeName.of(other.name))) {
@@ -194,39 +187,33 @@ final class VotedModel {
     // The recovery core asks for these.
 
     void read(SimNode node) {
-        VotedStore store = processes.get(node).store;
         answer(
                 node,
-                store.read(SimHost.INSTANCE),
-                record -> new Event.LeaseRead(record, store.knownSince(SimHost.INSTANCE, record)));
-        look(node);
+                processes.get(node).leases.read(SimHost.INSTANCE, now(node)),
+                Event.LeaseRead::new);
     }
 
-    void write(SimNode node, Optional<LeaseRecord> expected, LeaseRecord next) {
-        VotedStore store = processes.get(node).store;
+    void hold(SimNode node, Epoch epoch, Duration length) {
+        Process process = processes.get(node);
+        allow(node, process, length);
         answer(
                 node,
-                store.compareAndSet(SimHost.INSTANCE, expected, next),
-                Event.LeaseWritten::new);
-        look(node);
+                process.leases.hold(SimHost.INSTANCE, epoch, length, now(node)),
+                Event.LeaseAnswered::new);
     }
 
     private <T> void answer(SimNode node, CompletionStage<T> stage, Function<T, Event> event) {
         long born = node.boot;
-        stage.whenComplete(
-                (value, error) ->
+        stage.thenAccept(
+                value ->
                         world.after(
                                 Duration.ofNanos(1_000),
-                                () ->
-                                        node.answer(
-                                                born,
-                                                error == null
-                                                        ? event.apply(value)
-                                                        : new Event.LeaseUnknown("no answer"))));
+                                () -> node.answer(born, event.apply(value))));
+        look(node);
     }
 
-    void letGo(SimNode node, Epoch epoch) {
-        processes.get(node).store.letGo(SimHost.INSTANCE, epoch);
+    void release(SimNode node) {
+        processes.get(node).leases.release(SimHost.INSTANCE);
         look(node);
     }
 
@@ -238,5 +225,6 @@ final class VotedModel {
 
     void heard(SimNode node, SimNode peer) {
         processes.get(node).member.lives(NodeName.of(peer.name));
+        look(node);
     }
 }
