@@ -154,7 +154,6 @@ class DirectLinkTest {
                         "0.1.0",
                         0,
                         0,
-                        new byte[0],
                         nodes.direct(BETA),
                         told);
         ByteBuffer buffer = ByteBuffer.allocate(Beat.MAXIMUM_BYTES);

@@ -211,7 +211,6 @@ class HeartbeatTest {
                 "0.1.0",
                 0,
                 0,
-                new byte[0],
                 "",
                 Path.MAIN);
     }

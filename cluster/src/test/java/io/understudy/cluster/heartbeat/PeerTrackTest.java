@@ -40,7 +40,6 @@ class PeerTrackTest {
                         "0.1.0",
                         0,
                         0,
-                        new byte[0],
                         "",
                         Path.MAIN);
         Contact before = track.contact();

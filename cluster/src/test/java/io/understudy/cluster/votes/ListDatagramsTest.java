@@ -19,7 +19,6 @@ import io.understudy.core.lease.ListNumber;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Lists and answers as datagrams between members on loopback. */
 class ListDatagramsTest {
@@ -38,8 +36,6 @@ class ListDatagramsTest {
     private final List<LeaseAnswer> answers = new CopyOnWriteArrayList<>();
     private final LeaseVoter voter =
             new LeaseVoter(WITNESS, Set.of(ALPHA, BETA, WITNESS), 1, new Moment(0), Duration.ZERO);
-
-    @TempDir Path directory;
 
     private ListDatagrams open(NodeName name, Secret secret) throws IOException {
         ListDatagrams opened = new ListDatagrams(nodes.node(name), secret);
@@ -79,12 +75,15 @@ class ListDatagramsTest {
 
     @Test
     void a_list_that_is_signed_with_another_secret_is_left_out() throws IOException {
-        Path other = directory.resolve("secret");
-        Secret.create(other);
+
         ListDatagrams witness = open(WITNESS, TestNodes.SECRET);
         try (witness;
                 ListDatagrams alpha = open(ALPHA, TestNodes.SECRET);
-                ListDatagrams stranger = open(BETA, Secret.load(other))) {
+                ListDatagrams stranger =
+                        open(
+                                BETA,
+                                TestNodes.secret(
+                                        "the secret of another cluster, and long enough"))) {
             stranger.send(WITNESS, list(BETA, 1));
             alpha.send(WITNESS, list(ALPHA, 1));
 

@@ -1,8 +1,6 @@
 package io.understudy.cluster.votes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.lease.LeaseList;
 import java.io.IOException;
@@ -52,16 +50,14 @@ class VoteDiskTest {
     }
 
     @Test
-    void a_damaged_file_is_named_and_not_taken_for_an_empty_one() throws IOException {
+    void after_a_damaged_file_the_voter_waits_as_if_it_had_given_the_longest_lease()
+            throws IOException {
         Path file = data.resolve("leases").resolve("votes.json");
         Files.createDirectories(file.getParent());
         for (String damaged : new String[] {"", "{\"life\":", "{}"}) {
             Files.writeString(file, damaged);
 
-            IOException e =
-                    assertThrows(IOException.class, () -> new VoteDisk(data, 1, false), damaged);
-
-            assertTrue(e.getMessage().contains(file.toString()), e.getMessage());
+            assertEquals(LeaseList.LONGEST, new VoteDisk(data, 1, false).longest(), damaged);
         }
     }
 }

@@ -38,6 +38,10 @@ final class LeaseKeeping {
                 Fulfilment.takenByPeer(t);
             }
         }
+        if (lease.isFree() && !t.s.lease.isFree() && t.settings.goesOn()) {
+            // The holder may serve on by a pin, which a claim's later epoch would end.
+            t.s.ledgerKnown = false;
+        }
         if (!lease.isFree()) {
             Moment end = t.now.plus(lease.left());
             t.s.leaseSince = Moment.earlier(t.now, end.minus(t.timers().lease()));
