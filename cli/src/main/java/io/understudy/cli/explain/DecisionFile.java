@@ -3,6 +3,7 @@ package io.understudy.cli.explain;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.core.record.EarlierLines;
 import io.understudy.core.record.Recorded;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,17 +27,19 @@ final class DecisionFile {
      *
      * @param line takes each decision
      * @param bad takes the number (from 1) and the problem of each line that is no decision
+     * @return how many lines were passed over because version 0.1 recorded them
      * @throws IOException if the file cannot be read
      */
-    static void read(Path file, ObjIntConsumer<Recorded> line, BiConsumer<Integer, String> bad)
+    static int read(Path file, ObjIntConsumer<Recorded> line, BiConsumer<Integer, String> bad)
             throws IOException {
+        EarlierLines earlier = new EarlierLines();
         int number = 0;
         try (BufferedReader in = Files.newBufferedReader(file)) {
             for (String text = in.readLine(); text != null; text = in.readLine()) {
                 number++;
                 try {
                     Map<String, Object> tree = JSON.readValue(text, TREE);
-                    if (tree != null && tree.containsKey("event")) {
+                    if (tree != null && tree.containsKey("event") && !earlier.take(tree)) {
                         line.accept(Recorded.of(tree), number);
                     }
                 } catch (JsonProcessingException e) {
@@ -46,5 +49,6 @@ final class DecisionFile {
                 }
             }
         }
+        return earlier.count();
     }
 }

@@ -8,6 +8,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.explain.Story;
+import io.understudy.core.record.EarlierLines;
 import io.understudy.core.record.Recorded;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.DecisionsView;
@@ -122,7 +123,14 @@ public final class ExplainCommand extends RemoteCommand {
             console.out().println(answer.toPrettyString());
             return;
         }
-        List<Recorded> lines = lines(view);
+        EarlierLines earlier = new EarlierLines();
+        List<Recorded> lines = lines(view, earlier);
+        if (earlier.count() > 0) {
+            console.say("replay.earlier", earlier.count());
+            if (lines.isEmpty()) {
+                return;
+            }
+        }
         if (lines.isEmpty()) {
             throw console.failure(ExitCode.FAILED, "explain.nothing-kept", one, time);
         }
@@ -134,7 +142,7 @@ public final class ExplainCommand extends RemoteCommand {
         screen.lines().forEach(console.out()::println);
     }
 
-    private List<Recorded> lines(DecisionsView view) {
+    private List<Recorded> lines(DecisionsView view, EarlierLines earlier) {
         List<Recorded> lines = new ArrayList<>();
         for (DecisionsView.OfNode of : view.nodes()) {
             if (!of.answered()) {
@@ -144,7 +152,9 @@ public final class ExplainCommand extends RemoteCommand {
             }
             for (Map<String, Object> line : of.lines()) {
                 try {
-                    lines.add(Recorded.of(line));
+                    if (!earlier.take(line)) {
+                        lines.add(Recorded.of(line));
+                    }
                 } catch (IllegalArgumentException e) {
                     console.say("replay.bad-line", lines.size() + 1, e.getMessage());
                 }

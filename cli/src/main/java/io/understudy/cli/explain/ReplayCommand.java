@@ -41,14 +41,17 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        int earlier;
         try {
-            DecisionFile.read(file, (line, number) -> again(line, number), this::unreadable);
+            earlier = DecisionFile.read(file, this::again, this::unreadable);
         } catch (CharacterCodingException e) {
             throw console.failure(ExitCode.FAILED, "replay.nothing", file);
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "replay.unreadable", file, e);
         }
-        if (same + different == 0) {
+        if (earlier > 0) {
+            console.say("replay.earlier", earlier);
+        } else if (same + different == 0) {
             throw console.failure(ExitCode.FAILED, "replay.nothing", file);
         }
         console.say("replay.sum", same + different, same, different, gaps, bad);

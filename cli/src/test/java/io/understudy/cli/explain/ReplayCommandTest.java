@@ -18,8 +18,11 @@ import io.understudy.core.testing.Configured;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +65,7 @@ class ReplayCommandTest {
     }
 
     private Path file(String... lines) throws IOException {
-        return Files.write(directory.resolve("decisions.jsonl"), java.util.List.of(lines));
+        return Files.write(directory.resolve("decisions.jsonl"), List.of(lines));
     }
 
     @Test
@@ -78,6 +81,33 @@ class ReplayCommandTest {
         assertEquals(ExitCode.FAILED, terminal.run("replay", file(other).toString()));
         assertTrue(terminal.out().contains("then: STANDBY; Nudge"), terminal.out());
         assertTrue(terminal.out().contains("now:  STANDBY; ReadLease"), terminal.out());
+    }
+
+    private static String earlier() throws IOException {
+        try (InputStream in =
+                ReplayCommandTest.class.getResourceAsStream("recorded-by-0.1.jsonl")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+        }
+    }
+
+    @Test
+    void linesOfTheFirstVersionAreNamedAndTheRestIsTakenAgain() throws IOException {
+        int exit = terminal.run("replay", file(earlier(), decision()).toString());
+        assertEquals(ExitCode.DONE, exit, terminal.err());
+        List<String> said = terminal.out().lines().toList();
+        assertEquals(2, said.size(), terminal.out());
+        assertTrue(said.get(0).startsWith("6 decisions were recorded by version 0.1"), said.get(0));
+        assertEquals(
+                "1 decisions taken again: 1 the same, 0 different. Not taken again: 0 after a gap,"
+                        + " 0 unreadable.",
+                said.get(1));
+    }
+
+    @Test
+    void aFileOfTheFirstVersionAloneIsNoFailure() throws IOException {
+        int exit = terminal.run("replay", file(earlier()).toString());
+        assertEquals(ExitCode.DONE, exit, terminal.err());
+        assertTrue(terminal.out().contains("recorded by version 0.1"), terminal.out());
     }
 
     @Test
