@@ -51,21 +51,23 @@ public final class Admission {
      * @param takenBy members that hear another process of this name
      * @param accepted how many let this one in
      * @param refusals sentences of members that refuse this one, by member
+     * @param earlier members that still run version 0.1, whose leases are not this version's
      */
-    public record Verdict(List<NodeName> takenBy, int accepted, Map<NodeName, String> refusals) {
+    public record Verdict(List<NodeName> takenBy, int accepted, Map<NodeName, String> refusals, List<NodeName> earlier) {
 
         /** Copies the collections. */
         public Verdict {
             takenBy = List.copyOf(takenBy);
             refusals = Map.copyOf(refusals);
+            earlier = List.copyOf(earlier);
         }
 
         /**
          * Returns whether this member may start: its name is free, and not more members refuse it
-         * than let it in; a single one may be wrong itself.
+         * or run version 0.1 than let it in; a single one may be wrong itself.
          */
         public boolean isGood() {
-            return takenBy.isEmpty() && refusals.size() <= accepted;
+            return takenBy.isEmpty() && refusals.size() + earlier.size() <= accepted;
         }
     }
 
@@ -84,7 +86,7 @@ public final class Admission {
     }
 
     /**
-     * Asks all other members; returns within about five seconds, usually at once.
+     * Asks all other members; returns within about seven seconds, usually at once.
      *
      * @param node this member, of which nothing runs yet
      * @param version what it will run
@@ -92,13 +94,13 @@ public final class Admission {
     public static Verdict ask(NodeConfiguration node, Secret secret, String version) {
         try (PeerClient client = new PeerClient(node, secret, version)) {
             long begin = System.nanoTime();
-            Verdict verdict = ask(client, false);
+            Verdict verdict = ask(node, client, false);
             while (!verdict.takenBy().isEmpty() && System.nanoTime() - begin < PATIENCE.toNanos()) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(AGAIN_MILLIS));
-                verdict = ask(client, false);
+                verdict = ask(node, client, false);
             }
             // The last word is told to the members, too.
-            return verdict.takenBy().isEmpty() ? verdict : ask(client, true);
+            return verdict.takenBy().isEmpty() ? verdict : ask(node, client, true);
         }
     }
 
@@ -139,11 +141,12 @@ public final class Admission {
         return asked;
     }
 
-    private static Verdict ask(PeerClient client, boolean last) {
+    private static Verdict ask(NodeConfiguration node, PeerClient client, boolean last) {
         Map<NodeName, CompletableFuture<Answer>> asked =
                 asked(client, PATH, new Asked(last), Answer.class);
         List<NodeName> takenBy = new ArrayList<>();
         Map<NodeName, String> refusals = new LinkedHashMap<>();
+        List<NodeName> silent = new ArrayList<>();
         AtomicInteger accepted = new AtomicInteger();
         asked.forEach(
                 (peer, answer) -> {
@@ -154,10 +157,25 @@ public final class Admission {
                             accepted.incrementAndGet();
                         }
                     } catch (CompletionException e) {
-                        refusal(e).ifPresent(sentence -> refusals.put(peer, sentence));
+                        refusal(e).ifPresentOrElse(sentence -> refusals.put(peer, sentence), () -> silent.add(peer));
                     }
                 });
-        return new Verdict(takenBy, accepted.get(), refusals);
+        return new Verdict(takenBy, accepted.get(), refusals, earlier(node, silent));
+    }
+
+    /** Looks at all at once: each host that is off takes the whole limit. */
+    private static List<NodeName> earlier(NodeConfiguration node, List<NodeName> silent) {
+        Map<NodeName, CompletableFuture<Boolean>> looks = new LinkedHashMap<>();
+        for (NodeConfiguration.Member member : node.members()) {
+            if (silent.contains(member.name())) {
+                looks.put(
+                        member.name(),
+                        CompletableFuture.supplyAsync(
+                                () -> EarlierMember.answers(member.address(), node.peerPort(), LIMIT),
+                                look -> new Thread(look, "understudy-admission").start()));
+            }
+        }
+        return looks.keySet().stream().filter(member -> looks.get(member).join()).toList();
     }
 
     private static Optional<String> refusal(CompletionException error) {

@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  */
 record Introduction(String address, List<String> voters, String version) {
 
+    private static final String FIRST = "0.1.";
+
     /** Why a member is refused; also the code of the event that tells of it. */
     enum Contradiction {
         /** Another address than cluster.members has for that name. */
@@ -50,9 +52,18 @@ record Introduction(String address, List<String> voters, String version) {
                         "The voters of %s are %s, those of %s are %s: write the same cluster.voters in both node files."
                                 .formatted(self, ours, member, theirs);
                 case MEMBER_VERSION_REFUSED ->
-                        "%s runs %s, %s runs %s: versions may be one minor version apart. Upgrade step by step."
-                                .formatted(self, ours, member, theirs);
+                        "%s runs %s, %s runs %s: %s"
+                                .formatted(self, ours, member, theirs, upgrade(self));
             };
+        }
+
+        /** No version lies between 0.1 and those that keep leases by votes. */
+        private String upgrade(NodeName self) {
+            if (!ours.startsWith(FIRST) && !theirs.startsWith(FIRST)) {
+                return "versions may be one minor version apart. Upgrade step by step.";
+            }
+            return "0.1 works with no later version. Stop %s, upgrade it, and start it again."
+                    .formatted(ours.startsWith(FIRST) ? self : member);
         }
     }
 
