@@ -35,12 +35,7 @@ class UnusedCodeTest {
 
     /** Replaced as a whole before long. */
     private static final List<String> PASSED_OVER =
-            List.of(
-                    "io.understudy.cluster.lease.",
-                    "io.understudy.cluster.voters.",
-                    "io.understudy.cluster.relay.",
-                    "io.understudy.core.lease.",
-                    "io.understudy.core.config.");
+            List.of("io.understudy.core.config.");
 
     /** Tables that pages under docs/ are compared with. */
     private static final Set<String> DOCUMENTED =
