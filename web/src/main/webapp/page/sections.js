@@ -131,7 +131,7 @@ function facts(view, group, instance) {
     fact("group.fallback", word("mode", group.fallback)),
     fact("group.on-quorum-loss", word("quorum-loss", group.onQuorumLoss)),
     fact("instance.assigned", instance.assigned ?? "–", " ", h("small", {}, word("reason", instance.reason))),
-    fact("instance.epoch", number(instance.epoch), instance.provisional && ` (${t("instance.provisional")})`, " ",
+    fact("instance.epoch", number(instance.epoch), " ",
       instance.leaseLeftMillis != null && h("small", {}, t("instance.lease"), " ", duration(instance.leaseLeftMillis / 1000))),
     fact("instance.protection", instance.cold && instance.protection === "NONE" ? t("copies.protection")
       : word("protection", instance.protection)),

@@ -10,7 +10,7 @@ import { duration, has, t } from "./text.js";
 
 // In the order in which somebody asks: who takes over when, what counts as down, how long a step may take, clients.
 const PARTS = {
-  lease: ["lease", "renew-every", "lease-margin", "challenge-factor", "relax-after"],
+  lease: ["lease", "renew-every", "lease-margin", "relax-after"],
   service: ["service-delay", "probe-interval", "probe-limit"],
   step: ["start-limit", "stop-limit", "hand-over-limit", "failed-retry", "fallback-healthy"],
   client: ["relogin-least", "relogin-most"],
@@ -45,8 +45,7 @@ function values() {
 
 // A bound that follows from other timers is said with its sum; what has none cannot be read.
 function mistake({ key, least, most, rule }) {
-  const text = least && most ? "timers.between" : least ? "timers.at-least" : most ? "timers.at-most"
-    : key === "challenge-factor" ? "timers.form-factor" : "timers.form";
+  const text = least && most ? "timers.between" : least ? "timers.at-least" : most ? "timers.at-most" : "timers.form";
   return t(text, { least, most, rule });
 }
 
@@ -208,7 +207,7 @@ async function apply() {
     };
     try {
       // Held against the version whose values are on the page.
-      const tree = { version: model.version, group: { ...group, timers: numbers(values()) } };
+      const tree = { version: model.version, group: { ...group, timers: values() } };
       model.problem = await changeGroup(t("timers.apply-title", { group: model.name }), tree, async (version) => {
         model.applied = version;
         model.typed = {};
@@ -222,8 +221,6 @@ async function apply() {
   }
   draw();
 }
-
-const numbers = (timers) => ({ ...timers, "challenge-factor": Number(timers["challenge-factor"]) });
 
 function choose(profile) {
   for (const one of model.told.timers) {

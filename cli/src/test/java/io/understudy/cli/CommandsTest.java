@@ -239,28 +239,41 @@ class CommandsTest {
     }
 
     @Test
-    void aResetOfTheStoreNeedsAWord() {
-        node.answers("POST /api/v1/store/reset", 200, "{\"reset\":true}");
-        assertEquals(ExitCode.USAGE, terminal.run("store", "reset"));
+    void storeResetAsksNobodyAndSaysThatNothingIsToBeDone() {
+        assertEquals(ExitCode.DONE, terminal.run("store", "reset"), terminal.err());
+        assertTrue(terminal.out().startsWith("Nothing needs to be reset"), terminal.out());
+        assertEquals(ExitCode.DONE, terminal.run("store", "reset", "--yes", "--json"));
+        assertTrue(terminal.out().contains("\"reset\" : false"), terminal.out());
         assertEquals(List.of(), node.calls());
-        assertTrue(terminal.errors().get(1).contains("--yes"), terminal.err());
-        assertTrue(terminal.out().contains("All leases are forgotten"), terminal.out());
-        Terminal sure = user(Locale.ROOT);
-        assertEquals(ExitCode.DONE, sure.run("store", "reset", "--yes"), sure.err());
-        assertEquals(1, node.calls().size());
-        assertTrue(sure.out().contains("Done in"), sure.out());
     }
 
     @Test
-    void aRefusedResetSaysWhoIsMissing() {
+    void standInSaysThatTwoVotersAreEnough() {
+        assertEquals(ExitCode.DONE, terminal.run("stand-in", "--config", "node.yaml"));
+        assertTrue(terminal.out().contains("any two of the three voters"), terminal.out());
+        assertEquals(ExitCode.DONE, terminal.run("stand-in", "--config", "node.yaml", "--json"));
+        assertTrue(terminal.out().contains("\"started\" : false"), terminal.out());
+    }
+
+    @Test
+    void explainNamesTheDecisionsOfTheFirstVersion() throws IOException {
+        String lines;
+        try (InputStream in = getClass().getResourceAsStream("explain/recorded-by-0.1.jsonl")) {
+            lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+        }
         node.answers(
-                "POST /api/v1/store/reset",
-                409,
-                "{\"code\":\"REFUSED\",\"detail\":\"missing: beta.\",\"next\":\"Start beta.\"}");
-        assertEquals(ExitCode.FAILED, terminal.run("store", "reset", "--yes"));
-        assertEquals(
-                List.of("understudy: missing: beta. [REFUSED]", "  -> Start beta."),
-                terminal.errors());
+                "GET /api/v1/instances/nms/decisions"
+                        + "?from=2026-11-20T10:19:00Z&to=2026-11-20T10:20:00Z",
+                200,
+                """
+                {"instance":"nms","nodes":[
+                  {"node":"beta","answered":true,"complete":true,"lines":[%s]}]}
+                """
+                        .formatted(lines.replace('\n', ',')));
+        int exit = terminal.run("explain", "nms", "--at", "2026-11-20T10:19:30Z");
+        assertEquals(ExitCode.DONE, exit, terminal.err());
+        assertEquals(1, terminal.out().lines().count(), terminal.out());
+        assertTrue(terminal.out().startsWith("6 decisions were recorded by version 0.1"));
     }
 
     @Test

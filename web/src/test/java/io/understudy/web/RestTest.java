@@ -404,13 +404,18 @@ class RestTest {
     }
 
     @Test
-    void resetsTheStoreAndReadmitsAVoter() throws Exception {
+    void aResetOfTheStoreSaysThatNothingIsToBeDone() throws Exception {
         HttpResponse<String> reset = server.post("/store/reset", "{}");
         assertEquals(200, reset.statusCode(), reset.body());
-        assertTrue(JSON.readTree(reset.body()).get("reset").asBoolean());
+        JsonNode answer = JSON.readTree(reset.body());
+        assertEquals("false", answer.get("reset").asText());
+        assertTrue(answer.get("note").asText().startsWith("Nothing needs to be"), reset.body());
+    }
+
+    @Test
+    void readmitsAVoter() throws Exception {
         assertEquals(200, server.post("/instances/nms/readmit", "{}").statusCode());
-        assertTrue(server.node.emergencies.get(0).startsWith("reset operator from 127."));
-        assertTrue(server.node.emergencies.get(1).startsWith("readmit nms operator from 127."));
+        assertTrue(server.node.emergencies.get(0).startsWith("readmit nms operator from 127."));
         problem(404, ErrorCode.UNKNOWN_INSTANCE, server.post("/instances/nix/readmit", "{}"));
     }
 
@@ -441,11 +446,10 @@ class RestTest {
                         ErrorCode.REFUSED,
                         Phrase.plain("missing: beta."),
                         Phrase.plain("Start beta."));
-        for (String path : new String[] {"/store/reset", "/instances/nms/readmit"}) {
-            JsonNode problem = problem(409, ErrorCode.REFUSED, server.post(path, "{}"));
-            assertEquals("missing: beta.", problem.get("detail").asText());
-            assertEquals("Start beta.", problem.get("next").asText());
-        }
+        JsonNode problem =
+                problem(409, ErrorCode.REFUSED, server.post("/instances/nms/readmit", "{}"));
+        assertEquals("missing: beta.", problem.get("detail").asText());
+        assertEquals("Start beta.", problem.get("next").asText());
         assertTrue(server.node.emergencies.isEmpty());
     }
 

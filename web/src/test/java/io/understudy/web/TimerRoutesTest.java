@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.core.time.DurationText;
+import io.understudy.core.timing.Outage;
+import io.understudy.core.timing.Timers;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.face.ErrorCode;
 import java.net.http.HttpResponse;
@@ -41,24 +44,27 @@ class TimerRoutesTest {
         return JSON.readTree(answer.body());
     }
 
-    /** The sums are those of docs/timing.md. */
     @Test
     void tellsTheOutageThatFollows() throws Exception {
         JsonNode lost = tried("").at("/outages/1");
         assertEquals("HOST_LOST", lost.get("fault").asText());
-        assertEquals(2681, lost.get("expectedMillis").asLong());
-        assertEquals(3931, tried("?lease=3s").at("/outages/1/expectedMillis").asLong());
+        long usual = Outage.of(Outage.Fault.HOST_LOST, Timers.FAST).expectedTotal().toMillis();
+        assertEquals(usual, lost.get("expectedMillis").asLong());
+        String longer = "?lease=" + DurationText.format(Timers.FAST.lease().plusSeconds(2));
+        assertEquals(usual + 2000, tried(longer).at("/outages/1/expectedMillis").asLong());
+    }
+
+    @Test
+    void theChallengeFactorIsTakenAndChangesNothing() throws Exception {
+        assertEquals(tried(""), tried("?challenge-factor=3"));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "lease=6s, lease-margin, 300ms, , lease / 20",
-        "renew-every=600ms, renew-every, , 583ms, (lease - lease-margin) / 3",
-        "lease=500ms&lease-margin=100ms, lease, 640ms, , heartbeat-silence / challenge-factor",
+        "lease=6s&lease-margin=4s&renew-every=200ms, lease-margin, , 3s, lease / 2",
+        "lease=2s&lease-margin=250ms&renew-every=600ms, renew-every, , 583ms, (lease - lease-margin) / 3",
         "lease=100ms, lease, 500ms, 10m, ",
-        "lease=3, lease, , , ",
-        "challenge-factor=1e1, challenge-factor, , , ",
-        "challenge-factor=9, challenge-factor, 1.25, 5, "
+        "lease=3, lease, , , "
     })
     void saysBesideATimerWhatWouldDo(
             String query, String key, String least, String most, String rule) throws Exception {

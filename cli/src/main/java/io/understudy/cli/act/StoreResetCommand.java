@@ -1,45 +1,33 @@
 package io.understudy.cli.act;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
-import io.understudy.cli.text.Durations;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy store reset}: says what will happen, asks, and lets the members do it. */
+/**
+ * {@code understudy store reset}: tells scripts of version 0.1 that votes need no reset. It asks no
+ * node, as it is said when nodes are in trouble.
+ */
 @Command(name = "reset")
 public final class StoreResetCommand extends RemoteCommand {
 
-    private final OperatorConsent confirmation;
-
-    @Option(names = "--yes")
+    @Option(names = "--yes", descriptionKey = "no-effect")
+    @SuppressWarnings("unused")
     private boolean yes;
 
     public StoreResetCommand(Console console) {
         super(console);
-        this.confirmation = new OperatorConsent(console);
     }
 
     @Override
     public Integer call() {
-        NodeClient client = node.client(console);
-        if (!node.json()) {
-            console.say("store.reset.what");
-        }
-        confirmation.require(yes, "store.reset");
-        long began = System.nanoTime();
-        JsonNode answer = client.post("/api/v1/store/reset", Map.of());
+        String note = console.messages().text("store.reset.nothing");
         tell(
-                answer,
-                () -> {
-                    long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-                    console.say("store.reset.done", Durations.show(took));
-                });
+                JsonNodeFactory.instance.objectNode().put("reset", false).put("note", note),
+                () -> console.out().println(note));
         return ExitCode.DONE;
     }
 }

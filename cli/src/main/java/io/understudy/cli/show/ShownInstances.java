@@ -43,7 +43,7 @@ record ShownInstances(List<ClusterView.Instance> shown, Map<String, Integer> oth
     }
 
     private static boolean isWell(ClusterView.Instance instance) {
-        boolean quiet = !instance.parked() && instance.hold() == null && !instance.provisional();
+        boolean quiet = !instance.parked() && instance.hold() == null;
         boolean servicesRun =
                 instance.services().stream()
                         .filter(s -> s.node().equals(instance.active()))

@@ -198,8 +198,7 @@ public final class StatusScreen {
                                 : ", "
                                         + words.text(
                                                 "status.lease",
-                                                Durations.show(instance.leaseLeftMillis())))
-                        + (instance.provisional() ? ", " + words.text("status.provisional") : "");
+                                                Durations.show(instance.leaseLeftMillis())));
         boolean bad = instance.active() == null || failed(instance);
         UnaryOperator<String> paint = bad ? style::bad : style::strong;
         int room = Math.max(20, WIDTH - 3 - width(lease));

@@ -1,6 +1,7 @@
 package io.understudy.core.config;
 
 import io.understudy.core.text.Phrase;
+import io.understudy.core.timing.Timer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,22 @@ public final class GroupFile {
      */
     public static Checked<List<GroupConfiguration>> read(Object tree, Surroundings surroundings) {
         return new GroupFile(surroundings).read(tree);
+    }
+
+    /**
+     * Returns the names of the groups of a document that set {@link Timer#CHALLENGE_FACTOR}, which
+     * {@link #read} passes over.
+     */
+    public static List<String> withChallengeFactor(Object tree) {
+        List<String> names = new ArrayList<>();
+        for (Object one : tree instanceof List<?> list ? list : List.of(tree)) {
+            if (one instanceof Map<?, ?> group
+                    && group.get("timers") instanceof Map<?, ?> timers
+                    && timers.containsKey(Timer.CHALLENGE_FACTOR)) {
+                names.add(String.valueOf(group.get("group")));
+            }
+        }
+        return names;
     }
 
     /** Returns a group as the tree of a group file; {@link #read} of it gives the same group. */

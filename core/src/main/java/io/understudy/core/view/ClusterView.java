@@ -171,7 +171,8 @@ public record ClusterView(
      * there is to say of them is asked for by itself, as {@link CopiesView}. {@code cold}: whether
      * one of them comes from copies alone, so that a failover serves older data. {@code waiting}:
      * changes of the configuration that what runs does not have yet. {@code headline}: null from a
-     * node of an older version.
+     * node of an older version. {@code provisional}: always false; programs written for version 0.1
+     * read it.
      */
     public record Instance(
             String name,

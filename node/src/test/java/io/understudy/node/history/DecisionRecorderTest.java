@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.record.Recorded;
@@ -64,9 +64,8 @@ class DecisionRecorderTest {
 
     private void watch(DecisionRecorder recorder, int times) {
         for (int i = 0; i < times; i++) {
-            LeaseRecord record =
-                    new LeaseRecord(Optional.of(NodeName.of("alpha")), new Epoch(2), i);
-            decide(recorder, new Event.LeaseRead(Optional.of(record)));
+            Lease lease = new Lease(Optional.of(NodeName.of("alpha")), new Epoch(2), Timers.FAST.lease());
+            decide(recorder, new Event.LeaseRead(Optional.of(lease)));
         }
     }
 
@@ -84,7 +83,7 @@ class DecisionRecorderTest {
         try (DecisionRecorder recorder = new DecisionRecorder(directory, WALL)) {
             decide(recorder, new Event.Start());
             watch(recorder, 600);
-            decide(recorder, new Event.PeerContact(Contact.HEARD, now));
+            decide(recorder, new Event.PeerContact(Contact.HEARD));
             watch(recorder, 600);
         }
         List<Recorded> lines = kept();

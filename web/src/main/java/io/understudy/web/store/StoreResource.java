@@ -1,5 +1,6 @@
 package io.understudy.web.store;
 
+import io.understudy.core.text.Phrase;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.POST;
@@ -25,7 +26,7 @@ public class StoreResource {
             deprecated = true)
     @APIResponse(responseCode = "200", description = "Nothing was to be done")
     public Done reset() {
-        return new Done(false, "Nothing needs to be reset: any two voters that run give leases.");
+        return new Done(false, Phrase.of("nothing-to-reset").toString());
     }
 
     /**

@@ -40,7 +40,9 @@ public class TimerResource {
         Map<String, String> written = new LinkedHashMap<>();
         for (Map.Entry<String, List<String>> one : uri.getQueryParameters().entrySet()) {
             String value = one.getValue().get(0);
-            if (!Timer.keys().contains(one.getKey())) {
+            // As in a group file, the key that has no effect is let pass.
+            if (!Timer.keys().contains(one.getKey())
+                    && !one.getKey().equals(Timer.CHALLENGE_FACTOR)) {
                 throw Malformed.because(
                         Phrase.of("no-such-timer", one.getKey(), String.join(", ", Timer.keys())));
             }

@@ -108,7 +108,7 @@ public final class RememberingNode
     /** Thrown by {@link #view()} if set. */
     public volatile RuntimeException failure;
 
-    /** Thrown by {@link #submit}, {@link #resetStore} and {@link #readmit} if set. */
+    /** Thrown by {@link #submit} and {@link #readmit} if set. */
     public volatile RefusedException refusal;
 
     /** Instances for which this node's console is for viewing. */
@@ -451,14 +451,6 @@ public final class RememberingNode
     public ServiceLogView serviceLog(InstanceName instance, String service, int lines, long from) {
         return new ServiceLogView(
                 instance.value(), service, "alpha", lines + " lines from " + from + "\n", 42);
-    }
-
-    @Override
-    public void resetStore(String by) throws RefusedException {
-        if (refusal != null) {
-            throw refusal;
-        }
-        emergencies.add("reset " + by);
     }
 
     @Override
