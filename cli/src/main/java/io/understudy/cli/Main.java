@@ -73,11 +73,28 @@ public final class Main {
 
     /** Runs the command in this process; returns its exit code. */
     public static int run(String[] arguments, Console console) {
-        return commandLine(console).execute(arguments);
+        return commandLine(arguments, console).execute(arguments);
     }
 
-    private static CommandLine commandLine(Console console) {
+    private static CommandLine commandLine(String[] arguments, Console console) {
         CommandLine line = new CommandLine(new Understudy());
+        if (arguments.length > 0 && arguments[0].equals("radius")) {
+            // Logins wait for a server that is started again; all commands take half of its start.
+            line.addSubcommand(new RadiusCommand(console));
+        } else {
+            addAll(line, console);
+        }
+        line.setResourceBundle(console.messages().bundle());
+        line.setOut(writer(console.out()));
+        line.setErr(writer(console.err()));
+        line.setUsageHelpWidth(80);
+        line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.setParameterExceptionHandler((e, args) -> wrongUsage(e, console));
+        line.setExecutionExceptionHandler((e, command, result) -> failed(e, console));
+        return line;
+    }
+
+    private static void addAll(CommandLine line, Console console) {
         line.addSubcommand(new DemoCommand(console));
         line.addSubcommand(new DemoWriterCommand(console));
         CommandLine nodes = new CommandLine(new NodeCommand(console));
@@ -133,14 +150,6 @@ public final class Main {
         NoticeCommands.add(line, console);
         line.addSubcommand(new CompletionCommand(console));
         line.addSubcommand(new ManualCommand(console));
-        line.setResourceBundle(console.messages().bundle());
-        line.setOut(writer(console.out()));
-        line.setErr(writer(console.err()));
-        line.setUsageHelpWidth(80);
-        line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.setParameterExceptionHandler((e, args) -> wrongUsage(e, console));
-        line.setExecutionExceptionHandler((e, command, result) -> failed(e, console));
-        return line;
     }
 
     private static int wrongUsage(ParameterException e, Console console) {

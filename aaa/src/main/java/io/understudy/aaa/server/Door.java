@@ -26,16 +26,19 @@ import java.util.function.Supplier;
 final class Door implements Closeable {
 
     private static final System.Logger LOG = System.getLogger(Door.class.getName());
-    private static final long LOOK_MILLIS = 250;
+
+    /** An address that moves is away for 2.6 s, and many devices repeat after 3. */
+    private static final long LOOK_MILLIS = 100;
+
     private static final int BUFFER = 4 << 20;
 
     private final int port;
     private final Supplier<Set<InetAddress>> addresses;
-    private final Visitor visitor;
     private final Selector selector;
     private final Map<InetAddress, DatagramChannel> open = new HashMap<>();
     private final Set<InetAddress> refused = new HashSet<>();
     private final Thread thread;
+    private Visitor visitor;
     private long looked;
 
     /** The receiver of the packets; called from one thread. */
@@ -48,17 +51,17 @@ final class Door implements Closeable {
         void receive(ByteBuffer datagram, InetSocketAddress from, DatagramChannel back);
     }
 
-    Door(String name, int port, Supplier<Set<InetAddress>> addresses, Visitor visitor)
-            throws IOException {
+    /** Opens the port; packets wait in the kernel until {@link #start}. */
+    Door(String name, int port, Supplier<Set<InetAddress>> addresses) throws IOException {
         this.port = port;
         this.addresses = addresses;
-        this.visitor = visitor;
         this.selector = Selector.open();
         this.thread = new Thread(this::run, name);
         look();
     }
 
-    void start() {
+    void start(Visitor receiver) {
+        visitor = receiver;
         thread.start();
     }
 

@@ -67,6 +67,7 @@ public final class RadiusServer implements Closeable {
     private final SecureRandom random = new SecureRandom();
     private final Drops drops = new Drops();
     private final Deque<Closeable> open = new ArrayDeque<>();
+    private final Deque<Door> ports = new ArrayDeque<>();
     private final Contacts contacts = new Contacts();
     private Optional<SessionPlaces> places = Optional.empty();
     private volatile Optional<Policy> policy = Optional.empty();
@@ -87,26 +88,46 @@ public final class RadiusServer implements Closeable {
         }
     }
 
+    /**
+     * Devices wait for a server that is started again, so the order counts: the ports first, at
+     * which their repetitions wait, then what answers them, and the database last.
+     */
     private void start(RadiusSettings settings) throws IOException {
         Files.createDirectories(settings.data());
         Journal journal = new Journal(settings.data().resolve("journal"), JOURNAL);
         open.push(journal);
+        Supplier<Set<InetAddress>> addresses = addresses(settings);
+        Doors doors =
+                new Doors(
+                        addresses,
+                        door("radius-logins", settings.loginPort(), addresses),
+                        door("radius-accounting", settings.accountingPort(), addresses));
         LoginLog log = new LoginLog(settings.data().resolve("logins.log"));
         open.push(log);
-        Consumer<LoginRecord> record = log::add;
         if (settings.database().isPresent()) {
-            follow(settings, journal);
-            // The file has it too: a full queue costs the table a row, and holds up no login.
-            record = record.andThen(login -> journal.add(login.bytes(), () -> {}));
+            startWithDatabase(settings, doors, journal, log);
         } else {
-            follow(new PolicyFile(settings.policyFile().orElseThrow()));
+            PolicyFile file = new PolicyFile(settings.policyFile().orElseThrow());
+            listen(settings, doors, journal, log::add, () -> load(file));
+            every(Duration.ofSeconds(1), "radius-policy", () -> load(file));
             every(Duration.ofHours(1), "radius-journal", () -> tidy(journal));
         }
         every(Duration.ofMinutes(1), "radius-drops", drops::tell);
-        listen(settings, journal, record);
     }
 
-    private void listen(RadiusSettings settings, Journal journal, Consumer<LoginRecord> record)
+    private record Doors(Supplier<Set<InetAddress>> addresses, Door logins, Door accounting) {}
+
+    /**
+     * Begins to answer.
+     *
+     * @param firstPolicy reads it, while FreeRADIUS starts
+     */
+    private void listen(
+            RadiusSettings settings,
+            Doors doors,
+            Journal journal,
+            Consumer<LoginRecord> record,
+            Runnable firstPolicy)
             throws IOException {
         int threads = Runtime.getRuntime().availableProcessors();
         ThreadPoolExecutor slow =
@@ -117,8 +138,6 @@ public final class RadiusServer implements Closeable {
                         TimeUnit.SECONDS,
                         new ArrayBlockingQueue<>(SLOW_WAITING));
         open.push(slow::shutdownNow);
-        Supplier<Set<InetAddress>> addresses = addresses(settings);
-        rehearse();
         AtomicReference<Tunnels> opened = new AtomicReference<>();
         Logins logins =
                 new Logins(new SlowHashes(random), () -> withoutTunnels(settings, opened.get()));
@@ -126,6 +145,8 @@ public final class RadiusServer implements Closeable {
                 new LoginJudge(() -> policy, logins, places, record, clock, settings.node());
         Optional<Tunnels> tunnels = tunnels(settings, judge);
         tunnels.ifPresent(opened::set);
+        firstPolicy.run();
+        rehearse();
         LoginDesk desk =
                 new LoginDesk(
                         () -> policy,
@@ -146,13 +167,14 @@ public final class RadiusServer implements Closeable {
             open.push(
                     new TacacsServer(
                             settings.tacacsPort().get(),
-                            addresses,
+                            doors.addresses(),
                             () -> policy,
                             drops,
                             administrators));
         }
-        open("radius-logins", settings.loginPort(), addresses, desk);
-        open("radius-accounting", settings.accountingPort(), addresses, accounting);
+        tunnels.ifPresent(Tunnels::awaitStart);
+        doors.logins().start(desk);
+        doors.accounting().start(accounting);
     }
 
     private Optional<Tunnels> tunnels(RadiusSettings settings, LoginJudge judge)
@@ -231,45 +253,54 @@ public final class RadiusServer implements Closeable {
         };
     }
 
-    private void open(
-            String name, int port, Supplier<Set<InetAddress>> addresses, Door.Visitor visitor)
+    private Door door(String name, int port, Supplier<Set<InetAddress>> addresses)
             throws IOException {
-        Door door = new Door(name, port, addresses, visitor);
-        open.push(door);
+        Door door = new Door(name, port, addresses);
+        ports.push(door);
         if (door.width() == 0) {
             throw new IOException("port " + port + " can be opened at no address");
         }
-        door.start();
+        return door;
+    }
+
+    private Optional<SealedSecrets> secrets(RadiusSettings settings) throws IOException {
+        if (settings.keyFile().isPresent()) {
+            return Optional.of(SealedSecrets.read(settings.keyFile().get(), random));
+        }
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "secrets of devices stay readable in the database: there is no radius.key-file");
+        return Optional.empty();
     }
 
     /** Reads from one thread and writes from another: neither holds up the other, or a login. */
-    private void follow(RadiusSettings settings, Journal journal) throws IOException {
-        Optional<SealedSecrets> secrets = Optional.empty();
-        if (settings.keyFile().isPresent()) {
-            secrets = Optional.of(SealedSecrets.read(settings.keyFile().get(), random));
-        } else {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "secrets of devices stay readable in the database: there is no"
-                            + " radius.key-file");
-        }
+    private void startWithDatabase(
+            RadiusSettings settings, Doors doors, Journal journal, LoginLog log)
+            throws IOException {
+        Optional<SealedSecrets> secrets = secrets(settings);
         PartDatabase usual = settings.database().orElseThrow();
         Optional<ToldState> told = settings.stateFile().map(ToldState::new);
         Supplier<PartDatabase> place = () -> told.map(t -> t.place(usual)).orElse(usual);
         PolicyFollower follower =
                 new PolicyFollower(
                         place, secrets, settings.data().resolve("last-policy"), this::use);
-        follower.begin();
         open.push(follower::close);
+        SessionPlaces given = new SessionPlaces(RadiusTables.writable(place), clock);
+        open.push(given);
+        places = Optional.of(given);
+        Consumer<LoginRecord> record =
+                login -> {
+                    log.add(login);
+                    // The file has it too: a full queue costs the table a row, and no login waits.
+                    journal.add(login.bytes(), () -> {});
+                };
+        listen(settings, doors, journal, record, follower::begin);
         every(Duration.ofMillis(500), "radius-policy", follower::look);
         Delivery delivery =
                 new Delivery(
                         journal, RadiusTables.writable(place), secrets, settings.node(), clock);
         open.push(delivery::close);
         every(Duration.ofMillis(500), "radius-delivery", delivery::deliver);
-        SessionPlaces given = new SessionPlaces(RadiusTables.writable(place), clock);
-        open.push(given);
-        places = Optional.of(given);
         OrderKeeper orders =
                 new OrderKeeper(
                         RadiusTables.writable(place),
@@ -293,11 +324,6 @@ public final class RadiusServer implements Closeable {
                                     clock,
                                     settings.node())));
         }
-    }
-
-    private void follow(PolicyFile file) {
-        load(file);
-        every(Duration.ofSeconds(1), "radius-policy", () -> load(file));
     }
 
     private void every(Duration pause, String name, Runnable work) {
@@ -343,6 +369,9 @@ public final class RadiusServer implements Closeable {
     /** Ends in good order: what was answered is on the disk. */
     @Override
     public void close() throws IOException {
+        while (!ports.isEmpty()) {
+            ports.pop().close();
+        }
         while (!open.isEmpty()) {
             open.pop().close();
         }

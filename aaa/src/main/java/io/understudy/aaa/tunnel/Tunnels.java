@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,8 @@ public final class Tunnels implements Closeable {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(90);
     private static final long GONE_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long START_MILLIS = 1_000;
+    private static final long KNOCK_MILLIS = 20;
     private static final int MOST = 50_000;
 
     private static final int FRAMED_MTU = 12;
@@ -77,6 +80,7 @@ public final class Tunnels implements Closeable {
                     TimeUnit.SECONDS,
                     new ArrayBlockingQueue<>(2_000),
                     task -> new Thread(task, "tunnels-logins"));
+    private final CountDownLatch started = new CountDownLatch(1);
     private volatile boolean closed;
     private volatile long heard = System.nanoTime();
     private int next;
@@ -154,6 +158,23 @@ public final class Tunnels implements Closeable {
     /** Returns whether FreeRADIUS has been silent for longer than a new start of it takes. */
     public boolean isGone() {
         return System.nanoTime() - heard > GONE_NANOS;
+    }
+
+    /**
+     * Waits until FreeRADIUS has answered once, for a second at most: a request that it misses
+     * costs the user the device's next repetition.
+     */
+    public void awaitStart() {
+        try {
+            for (long waited = 0; waited < START_MILLIS; waited += KNOCK_MILLIS) {
+                lines[0].probe();
+                if (started.await(KNOCK_MILLIS, TimeUnit.MILLISECONDS)) {
+                    return;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Asks FreeRADIUS whether it is there, and looks for new certificates; for each second. */
@@ -314,6 +335,7 @@ public final class Tunnels implements Closeable {
             }
             sent[answer.identifier()] = null;
             heard = System.nanoTime();
+            started.countDown();
             return request.conversation() == null ? null : request;
         }
     }

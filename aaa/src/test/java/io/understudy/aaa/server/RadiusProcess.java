@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 /** A server in a process of its own, so that it can be killed. */
 final class RadiusProcess {
 
+    private static final String READY = "the test's server answers";
+
     private final List<String> command;
     private final Path log;
     private Process process;
@@ -35,6 +37,7 @@ final class RadiusProcess {
     public static void main(String[] arguments) throws Exception {
         RadiusSettings settings = RadiusSettings.read(Path.of(arguments[0]), Map.of(), "host");
         RadiusServer server = new RadiusServer(settings, Clock.systemUTC());
+        System.out.println(READY);
         System.in.read();
         server.close();
     }
@@ -48,10 +51,10 @@ final class RadiusProcess {
                         .start();
     }
 
-    /** Waits until both ports of the last start are open. */
+    /** Waits until the last start answers. */
     void awaitReady(long limitNanos) throws Exception {
         long end = System.nanoTime() + limitNanos;
-        while (log().split("listening at").length <= 2 * starts && System.nanoTime() < end) {
+        while (log().split(READY, -1).length <= starts && System.nanoTime() < end) {
             TimeUnit.MILLISECONDS.sleep(20);
         }
     }
