@@ -229,25 +229,29 @@ final class LoginStory {
         }
     }
 
-    /** Ends the user's last session, if there is one, and begins another. */
+    /**
+     * Ends the user's last session, if there is one, and begins another. A failover holds up
+     * whichever of the three requests meets it.
+     */
     private void visit(AccessSwitch device, String user, Map<String, Long> online)
             throws IOException {
+        long began = System.nanoTime();
         Long since = online.remove(user);
         if (since != null) {
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - since);
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(began - since);
             device.account("Stop", user + since, user, seconds);
         }
-        long began = System.nanoTime();
         boolean accepted = device.logIn(user, passwords.get(user));
-        long took = System.nanoTime() - began;
         logins++;
-        refused += accepted ? 0 : 1;
-        if (!accepted || took > NOTABLE_NANOS) {
-            say("demo.aaa.waited", user, String.format(Locale.ROOT, "%.1f", took / 1e9));
-        }
         if (accepted) {
             device.account("Start", user + began, user, 0);
             online.put(user, began);
+        } else {
+            refused++;
+        }
+        long took = System.nanoTime() - began;
+        if (!accepted || took > NOTABLE_NANOS) {
+            say("demo.aaa.waited", user, String.format(Locale.ROOT, "%.1f", took / 1e9));
         }
     }
 
