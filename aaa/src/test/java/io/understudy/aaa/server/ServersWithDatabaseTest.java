@@ -21,11 +21,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ServersWithDatabaseTest {
 
     private static final String SECRET = "between-us";
+    private static final int RECORDS = 10_000;
+    private static final int KILLS = 10;
+    private static final int DEVICES = 16;
     private static final long LIMIT = TimeUnit.SECONDS.toNanos(60);
 
     @TempDir private Path directory;
@@ -169,19 +173,20 @@ class ServersWithDatabaseTest {
                     port);
         }
 
-        void session(String id, int seconds) throws Exception {
+        /** Sends the only record of a session, so that no other one makes up for it. */
+        void record(int number) throws Exception {
             int first = random.nextInt(2);
-            int[] accounting = {ports[1 + 2 * first], ports[3 - 2 * first]};
+            List<Attribute> record = new ArrayList<>();
+            record.add(of("Acct-Status-Type", number % 2 == 0 ? "Start" : "Stop"));
+            record.add(of("Acct-Session-Id", "s" + number));
+            if (number % 2 != 0) {
+                record.add(of("Acct-Session-Time", "7"));
+                record.add(of("Acct-Output-Octets", Integer.toString(number)));
+            }
             ask(
-                    requests.accounting(of("Acct-Status-Type", "Start"), of("Acct-Session-Id", id)),
-                    accounting);
-            ask(
-                    requests.accounting(
-                            of("Acct-Status-Type", "Stop"),
-                            of("Acct-Session-Id", id),
-                            of("Acct-Session-Time", Integer.toString(seconds)),
-                            of("Acct-Output-Octets", Integer.toString(seconds * 10))),
-                    accounting);
+                    requests.accounting(record.toArray(Attribute[]::new)),
+                    ports[1 + 2 * first],
+                    ports[3 - 2 * first]);
         }
 
         void account(String kind, String id, String user, int seconds, int port) throws Exception {
@@ -298,47 +303,57 @@ class ServersWithDatabaseTest {
     }
 
     @Test
-    void eachAnsweredSessionIsThereOnceWhateverIsKilled() throws Exception {
+    void eachOfTenThousandAnsweredRecordsIsThereOnceAfterTenKills() throws Exception {
         addDevice();
-        int threads = 6;
-        int sessions = Integer.getInteger("understudy.sessions", 150);
-        ExecutorService devices = Executors.newFixedThreadPool(threads);
-        List<Future<Void>> done = new ArrayList<>();
-        for (int t = 0; t < threads; t++) {
-            int device = t;
-            Callable<Void> work =
-                    () -> {
-                        try (Device one = new Device(device)) {
-                            for (int i = 0; i < sessions; i++) {
-                                one.session(device + "-" + i, i % 50);
-                            }
-                        }
-                        return null;
-                    };
-            done.add(devices.submit(work));
-        }
-        Random random = new Random(7);
-        for (int kills = 0; kills < 6 || done.stream().anyMatch(f -> !f.isDone()); kills++) {
-            TimeUnit.MILLISECONDS.sleep(random.nextInt(700));
-            if (kills < 20) {
+        AtomicInteger taken = new AtomicInteger();
+        ExecutorService devices = Executors.newFixedThreadPool(DEVICES);
+        try {
+            List<Future<Void>> done = new ArrayList<>();
+            // Without a limit the other server would take all records while one starts.
+            Semaphore allowed = new Semaphore(0);
+            for (int seed = 0; seed < DEVICES; seed++) {
+                Device device = new Device(seed);
+                done.add(devices.submit(() -> send(device, allowed, taken)));
+            }
+            Random random = new Random(7);
+            int share = RECORDS / KILLS;
+            for (int kill = 0; kill < KILLS; kill++) {
+                int moment = kill * share + DEVICES + random.nextInt(share / 2);
+                allowed.release(share);
+                long end = System.nanoTime() + LIMIT;
+                while (taken.get() < moment && System.nanoTime() < end) {
+                    TimeUnit.MILLISECONDS.sleep(1);
+                }
                 RadiusProcess server = servers.get(random.nextInt(2));
                 server.kill();
                 server.start();
                 server.awaitReady(LIMIT);
             }
+            allowed.release(DEVICES);
+            for (Future<Void> one : done) {
+                one.get();
+            }
+        } finally {
+            devices.shutdownNow();
         }
-        for (Future<Void> one : done) {
-            one.get();
-        }
-        devices.shutdown();
-        int all = threads * sessions;
-        int seconds = threads * (sessions / 50) * 49 * 50 / 2;
+        long ended = RECORDS / 2;
         until(
-                all + " " + all + " " + seconds + " " + seconds * 10L,
-                "SELECT concat_ws(' ', count(*), count(acctstoptime), sum(acctsessiontime),"
-                        + " sum(acctoutputoctets)) FROM radacct");
-        assertEquals(
-                Integer.toString(all),
-                postgres.query("SELECT count(DISTINCT acctsessionid) FROM radacct"));
+                RECORDS + " " + RECORDS + " " + ended + " " + ended * ended,
+                "SELECT concat_ws(' ', count(*), count(DISTINCT acctsessionid),"
+                        + " count(acctstoptime), sum(acctoutputoctets)) FROM radacct");
+    }
+
+    private static Void send(Device device, Semaphore allowed, AtomicInteger taken)
+            throws Exception {
+        try (device) {
+            while (true) {
+                allowed.acquire();
+                int number = taken.getAndIncrement();
+                if (number >= RECORDS) {
+                    return null;
+                }
+                device.record(number);
+            }
+        }
     }
 }
