@@ -44,6 +44,14 @@
       <artifactId>understudy-aaa</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Switches that are told both servers. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-devices</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The status page as a browser shows it. -->
     <dependency>
       <groupId>io.understudy</groupId>

@@ -194,6 +194,16 @@ public final class NodeApi {
         }
     }
 
+    /**
+     * Asks a part of the product through the node.
+     *
+     * @param path below {@code /api/v1/}
+     * @param json null for none
+     */
+    public Answer part(String method, String path, String json) throws IOException {
+        return send(method, "/api/v1/" + path, json, Duration.ofSeconds(20));
+    }
+
     /** Says who outside the cluster is told what is the matter, and who may read by SNMP. */
     public Answer notices(String settings) throws IOException {
         String body = "{\"settings\":" + settings + "}";

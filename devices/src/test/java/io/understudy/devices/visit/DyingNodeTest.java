@@ -153,6 +153,10 @@ class DyingNodeTest {
                 assertEquals(MANY, done.good(), Files.readString(directory.resolve("beta.log")));
                 assertEquals("beta", done.node());
                 assertTrue(before < MANY, "it was killed too late");
+                assertEquals(
+                        Map.of("10.77.0.1:1812", "shared", "10.77.0.2:1812", "shared"),
+                        agents.loginServers(0, GROUP));
+                assertEquals(List.of(), agents.unlikeTheFirstOrUnsaved(MANY));
                 jobs.order(new DeviceJobOrder("CHECK", GROUP, null, null), "li.wei");
                 ended(jobs, push.id() + 1);
                 assertEquals(

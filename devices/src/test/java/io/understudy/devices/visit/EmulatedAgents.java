@@ -3,6 +3,7 @@ package io.understudy.devices.visit;
 import io.understudy.devices.push.DeviceAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -12,9 +13,12 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.snmp4j.PDU;
 import org.snmp4j.asn1.BER;
 import org.snmp4j.asn1.BERInputStream;
@@ -31,9 +35,11 @@ import org.snmp4j.smi.VariableBinding;
  * An emulator of many agents of SNMP v2c on loopback, on one thread. They keep every value that is
  * set, make and destroy rows by their status, and save as H3C's do.
  */
-final class EmulatedAgents implements AutoCloseable {
+public final class EmulatedAgents implements AutoCloseable {
 
     private static final OID CHANGED = new OID("1.3.6.1.4.1.25506.2.4.1.1.1.0");
+    private static final OID SAVING = new OID("1.3.6.1.4.1.25506.2.4");
+    private static final OID SCHEMES = new OID("1.3.6.1.4.1.25506.2.13.1.1.1");
     private static final OID SAVED = new OID("1.3.6.1.4.1.25506.2.4.1.1.2.0");
 
     /** Tables, and the column of each that tells whether a row is there. */
@@ -52,7 +58,7 @@ final class EmulatedAgents implements AutoCloseable {
     private final List<Agent> agents = new ArrayList<>();
     private final Thread thread = new Thread(this::answer, "emulated-agents");
 
-    EmulatedAgents(int count) throws IOException {
+    public EmulatedAgents(int count) throws IOException {
         for (int i = 0; i < count; i++) {
             DatagramChannel channel = DatagramChannel.open();
             channel.bind(new InetSocketAddress("127.0.0.1", 0));
@@ -85,7 +91,7 @@ final class EmulatedAgents implements AutoCloseable {
                 pdu.getVariableBindings().forEach(this::set);
                 values.put(CHANGED, new TimeTicks(++clock));
                 pdu.getVariableBindings().stream()
-                        .filter(one -> one.getOid().startsWith(new OID("1.3.6.1.4.1.25506.2.4")))
+                        .filter(one -> one.getOid().startsWith(SAVING))
                         .findFirst()
                         .ifPresent(order -> values.put(SAVED, new TimeTicks(clock)));
             } else if (pdu.getType() == PDU.GET) {
@@ -107,6 +113,16 @@ final class EmulatedAgents implements AutoCloseable {
                     pdu.add(new VariableBinding(after, Null.endOfMibView));
                 }
             }
+        }
+
+        private synchronized Map<OID, Variable> configuration() {
+            Map<OID, Variable> copy = new TreeMap<>(values);
+            copy.keySet().removeIf(name -> name.startsWith(SAVING));
+            return copy;
+        }
+
+        private synchronized boolean isSaved() {
+            return clock > 0 && values.get(SAVED).equals(values.get(CHANGED));
         }
 
         private void set(VariableBinding one) {
@@ -136,11 +152,52 @@ final class EmulatedAgents implements AutoCloseable {
         return agents;
     }
 
+    /** Returns where an agent is on 127.0.0.1. */
+    public int port(int number) throws IOException {
+        return ((InetSocketAddress) agents.get(number).channel.getLocalAddress()).getPort();
+    }
+
+    /** Returns how many were changed and have saved that. */
+    public int configured() {
+        return (int) agents.stream().filter(Agent::isSaved).count();
+    }
+
+    /** Returns the numbers of those among the first {@code count} that are half configured. */
+    public List<Integer> unlikeTheFirstOrUnsaved(int count) {
+        Map<OID, Variable> first = agents.get(0).configuration();
+        return IntStream.range(0, count)
+                .filter(
+                        i ->
+                                !agents.get(i).isSaved()
+                                        || !agents.get(i).configuration().equals(first))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the servers of an agent's scheme as ADDRESS:PORT, in order, with their secrets. */
+    public Map<String, String> loginServers(int number, String scheme) throws IOException {
+        Map<OID, Variable> values = agents.get(number).configuration();
+        OID row = new OctetString(scheme).toSubIndex(true);
+        IntFunction<Variable> column = at -> values.get(new OID(SCHEMES).append(at).append(row));
+        Map<String, String> servers = new LinkedHashMap<>();
+        // The columns of address, port and secret, for the first place and the second.
+        for (int[] place : new int[][] {{12, 3, 8}, {14, 6, 19}}) {
+            if (column.apply(place[0]) instanceof OctetString address) {
+                servers.put(
+                        InetAddress.getByAddress(address.getValue()).getHostAddress()
+                                + ":"
+                                + column.apply(place[1]),
+                        column.apply(place[2]).toString());
+            }
+        }
+        return servers;
+    }
+
     DeviceAccess access(int number) throws IOException {
         return new DeviceAccess(
                 "switch-" + number,
                 "127.0.0.1",
-                ((InetSocketAddress) agents.get(number).channel.getLocalAddress()).getPort(),
+                port(number),
                 DeviceAccess.SNMP,
                 NetSnmp.community("wr1te"),
                 Duration.ofSeconds(20));

@@ -1,0 +1,78 @@
+package io.understudy.systemtests;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Parts of the product as services on both nodes of a cluster, and their tables. */
+public final class PartServices {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private PartServices() {}
+
+    /**
+     * Returns a group file with one service more.
+     *
+     * @param part its command: {@code radius} or {@code devices}
+     */
+    public static String with(String group, String part, Path settings) {
+        List<String> command =
+                new ArrayList<>(
+                        BuiltDistribution.find()
+                                .command(List.of(part, "--config", settings.toString())));
+        // Its own is for commands that end at once.
+        command.replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx256m" : word);
+        String service =
+                "      - { name: %s, kind: process, runs: both, start: [\"%s\"] }\n"
+                        .formatted(part, String.join("\", \"", command));
+        return group.replace("    databases:\n", service + "    databases:\n");
+    }
+
+    /**
+     * Has the instance's database do something, as soon as it can: tables come with the first start
+     * of a part.
+     *
+     * @return the first value of the answer; empty if it has none
+     */
+    public static String query(Layout layout, String sql) {
+        AtomicReference<String> answer = new AtomicReference<>();
+        Await.until(
+                "the database takes " + sql.substring(0, Math.min(sql.length(), 200)),
+                LIMIT,
+                answer::get,
+                () -> {
+                    try {
+                        answer.set(once(layout, sql));
+                        return true;
+                    } catch (IOException | SQLException notYet) {
+                        answer.set(notYet.toString());
+                        return false;
+                    }
+                });
+        return answer.get();
+    }
+
+    private static String once(Layout layout, String sql) throws IOException, SQLException {
+        String password = Files.readString(layout.databasePassword(Layout.ALPHA)).strip();
+        try (Connection owner =
+                        DriverManager.getConnection(layout.jdbcUrl(), Layout.INSTANCE, password);
+                Statement statement = owner.createStatement()) {
+            if (!statement.execute(sql)) {
+                return "";
+            }
+            try (ResultSet rows = statement.getResultSet()) {
+                return rows.next() && rows.getString(1) != null ? rows.getString(1) : "";
+            }
+        }
+    }
+}
