@@ -5,23 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
 import io.understudy.systemtests.Await;
-import io.understudy.systemtests.BuiltDistribution;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Layout;
+import io.understudy.systemtests.NodeApi;
+import io.understudy.systemtests.PartServices;
+import io.understudy.systemtests.lab.WiredFloor.LaptopMethod;
+import io.understudy.systemtests.lab.WiredFloor.PortLogin;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.MethodOrderer;
@@ -33,7 +38,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** RADIUS on both nodes of a lab, while one of them dies among logins. */
+/**
+ * RADIUS on both nodes of a lab, while one of them dies among logins: those of laptops at hostapd,
+ * and those of a crowd at a device that gives servers up.
+ */
 @Tag("system")
 @Tag("slow")
 @Order(21)
@@ -52,6 +60,13 @@ class LoginsIT {
     /** A lease lasts for two seconds, and is renewed every 0.4. */
     private static final Duration LEAST_LEASE = Duration.ofMillis(700);
 
+    private static final List<String> PROGRAMS =
+            List.of("eapol_test", "freeradius", "openssl", "hostapd", "wpa_supplicant");
+
+    /** The one reason for which a login may have to be repeated. */
+    private static final String HALF_OPEN = "the tunnel was opened by another server";
+
+    private static final String LASTS = "acctstoptime IS NULL";
     private static final Duration PAUSE = Duration.ofMillis(60);
     private static final Duration LOAD = Duration.ofSeconds(6);
 
@@ -62,19 +77,14 @@ class LoginsIT {
 
     /** Adds the service to the instance, unless it is there; returns when both nodes let in. */
     private static void prepare(Lab lab) throws IOException {
-        for (String program : List.of("eapol_test", "freeradius", "openssl")) {
+        for (String program : PROGRAMS) {
             Assumptions.assumeTrue(Tool.exists(program), "there is no " + program);
         }
         Cluster cluster = lab.cluster();
         cluster.awaitWhole(cluster.active());
         Path settings = cluster.layout().directory().resolve("radius.properties");
         if (!Files.exists(settings)) {
-            Tool.run(
-                    "openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=radius.example"
-                            + " -keyout "
-                            + settings.resolveSibling("radius.key")
-                            + " -out "
-                            + settings.resolveSibling("radius.pem"));
+            WiredFloor.certify(settings.getParent());
             Files.writeString(
                     settings,
                     """
@@ -82,9 +92,11 @@ class LoginsIT {
                     radius.limit-per-device=1000000
                     radius.certificate-file=radius.pem
                     radius.certificate-key-file=radius.key
+                    radius.user-authority-file=authority.pem
                     """);
-            cluster.apply(withRadius(lab.group("delay: 5s, restarts: 3"), settings));
-            Await.until("devices and users are there", LIMIT, () -> seed(cluster.layout()));
+            String group = lab.group("delay: 5s, restarts: 3");
+            cluster.apply(PartServices.with(group, "radius", settings));
+            seed(cluster.layout());
         }
         for (String node : Layout.NODES) {
             InetAddress server = InetAddress.getByName(cluster.layout().address(node));
@@ -94,44 +106,47 @@ class LoginsIT {
         }
     }
 
-    private static String withRadius(String group, Path settings) {
-        List<String> command =
-                new ArrayList<>(
-                        BuiltDistribution.find()
-                                .command(List.of("radius", "--config", settings.toString())));
-        // Its own is for commands that end at once.
-        command.replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx256m" : word);
-        String service =
-                "      - { name: radius, kind: process, runs: both, start: [\""
-                        + String.join("\", \"", command)
-                        + "\"] }\n";
-        return group.replace("    databases:\n", service + "    databases:\n");
+    private static void seed(Layout layout) {
+        String users =
+                Stream.concat(
+                                Stream.of(LoginCrowd.USER),
+                                Stream.of(LaptopMethod.values()).map(LaptopMethod::user))
+                        .map(
+                                user ->
+                                        "('%s', 'Cleartext-Password', ':=', '%s')"
+                                                .formatted(user, LoginCrowd.PASSWORD))
+                        .collect(Collectors.joining(", "));
+        PartServices.query(
+                layout,
+                """
+                INSERT INTO nas (nasname, shortname, secret) VALUES ('%s.0/24', 'floor-2', '%s');
+                INSERT INTO radcheck (username, attribute, op, value) VALUES %s
+                """
+                        .formatted(Wires.NETWORK, LoginCrowd.SECRET, users));
     }
 
-    /** The tables come with the first start of a server. */
-    private static boolean seed(Layout layout) {
-        try {
-            String password = Files.readString(layout.databasePassword(Layout.ALPHA)).strip();
-            try (Connection owner =
-                            DriverManager.getConnection(
-                                    layout.jdbcUrl(), Layout.INSTANCE, password);
-                    Statement statement = owner.createStatement()) {
-                statement.execute(
-                        "INSERT INTO nas (nasname, shortname, secret) VALUES ('"
-                                + Wires.NETWORK
-                                + ".0/24', 'floor-2', '"
-                                + LoginCrowd.SECRET
-                                + "'); INSERT INTO radcheck (username, attribute, op, value)"
-                                + " VALUES ('"
-                                + LoginCrowd.USER
-                                + "', 'Cleartext-Password', ':=', '"
-                                + LoginCrowd.PASSWORD
-                                + "')");
-                return true;
-            }
-        } catch (IOException | SQLException notYet) {
-            return false;
+    /** Returns what a device is given: the address that moves, then the standby's own. */
+    private static List<InetAddress> servers(Cluster cluster) throws IOException {
+        String standby = cluster.layout().address(Layout.other(cluster.active()));
+        return List.of(InetAddress.getByName(Lab.VIRTUAL_4), InetAddress.getByName(standby));
+    }
+
+    private static WiredFloor floor(Lab lab) throws IOException {
+        return new WiredFloor(
+                (Namespace) lab.place(Wires.CLIENT),
+                lab.cluster().layout().directory(),
+                servers(lab.cluster()));
+    }
+
+    /** Returns the lines of both servers' logs that refuse somebody for good. */
+    private static List<String> refusals(Layout layout) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String node : Layout.NODES) {
+            lines.addAll(
+                    Files.readAllLines(layout.directory().resolve(node + "/radius/logins.log")));
         }
+        lines.removeIf(line -> !line.contains(" refused ") || line.contains(HALF_OPEN));
+        return lines;
     }
 
     private static LoginCrowd crowd(
@@ -165,28 +180,44 @@ class LoginsIT {
                     prepare(lab);
                     Cluster cluster = lab.cluster();
                     String active = cluster.active();
-                    String other = cluster.layout().address(Layout.other(active));
-                    List<InetAddress> servers =
-                            List.of(
-                                    InetAddress.getByName(Lab.VIRTUAL_4),
-                                    InetAddress.getByName(other));
-                    LoginCrowd crowd = crowd(cluster, servers, 12, 3, PAUSE);
+                    List<String> refusedBefore = refusals(cluster.layout());
+                    LoginCrowd crowd = crowd(cluster, servers(cluster), 12, 1, PAUSE);
                     Runnable mend;
-                    try (crowd) {
+                    Collection<PortLogin> atPorts;
+                    try (crowd;
+                            WiredFloor floor = floor(lab)) {
+                        floor.awaitLoginsAfter(System.nanoTime());
                         crowd.awaitLoginsAfter(System.nanoTime());
                         mend = strike.apply(active);
                         Await.pass(AFTERWARDS);
+                        floor.awaitLoginsAfter(System.nanoTime());
                         crowd.awaitLoginsAfter(System.nanoTime());
                         Await.pass(AFTERWARDS);
+                        atPorts = floor.logins();
                     }
                     mend.run();
                     tell(what, crowd);
+                    Duration atPort = tell(what, atPorts);
                     // Also that all servers were silent for too long.
                     assertEquals(List.of(), crowd.problems());
-                    Duration plain = longest(crowd, false);
-                    Duration tunnelled = longest(crowd, true);
-                    return plain.compareTo(tunnelled) > 0 ? plain : tunnelled;
+                    assertEquals(refusedBefore, refusals(cluster.layout()));
+                    return Collections.max(
+                            List.of(longest(crowd, false), longest(crowd, true), atPort));
                 });
+    }
+
+    /** Returns the longest of them. */
+    private static Duration tell(String what, Collection<PortLogin> logins) {
+        PortLogin longest = Collections.max(logins, Comparator.comparing(PortLogin::length));
+        System.out.printf(
+                Locale.ROOT,
+                "%s: %d logins at hostapd, longest %d ms (%s), %d begun anew%n",
+                what,
+                logins.size(),
+                longest.length().toMillis(),
+                longest.method(),
+                logins.stream().mapToInt(PortLogin::repeats).sum());
+        return longest.length();
     }
 
     private static Duration longest(LoginCrowd crowd, boolean tunnelled) {
@@ -207,6 +238,39 @@ class LoginsIT {
                 crowd.logins().stream().filter(LoginCrowd.Login::tunnelled).count(),
                 longest(crowd, true).toMillis(),
                 crowd.logins().stream().mapToInt(LoginCrowd.Login::repeats).sum());
+    }
+
+    @Test
+    @Order(0)
+    void laptopsLogInByEachMethodAreAccountedAndOneIsCutOff(Lab lab) throws IOException {
+        lab.asClient(
+                () -> {
+                    prepare(lab);
+                    Layout layout = lab.cluster().layout();
+                    try (WiredFloor floor = floor(lab)) {
+                        floor.awaitLoginsAfter(System.nanoTime());
+                        for (LaptopMethod method : LaptopMethod.values()) {
+                            awaitSession(layout, "username = '" + method.user() + "'");
+                        }
+                        String id = awaitSession(layout, "username = 'peap' AND " + LASTS);
+                        NodeApi.Answer answer =
+                                lab.cluster()
+                                        .node(Layout.BETA)
+                                        .part("DELETE", "aaa/sessions/" + id, null);
+                        assertTrue(answer.body().contains("\"DONE\""), answer::body);
+                        awaitSession(layout, "radacctid = " + id + " AND NOT " + LASTS);
+                    }
+                    return null;
+                });
+    }
+
+    /** Returns the number of the youngest session that meets a condition. */
+    private static String awaitSession(Layout layout, String condition) {
+        String query = "SELECT max(radacctid) FROM radacct WHERE " + condition;
+        return Await.value(
+                "a session with " + condition,
+                LIMIT,
+                () -> Optional.of(PartServices.query(layout, query)).filter(id -> !id.isEmpty()));
     }
 
     @Test
@@ -265,16 +329,9 @@ class LoginsIT {
                 .orElseThrow();
     }
 
-    @Test
-    @Order(3)
-    void theActiveHostLosesItsPower(Lab lab) throws IOException {
-        LabFault fault = LabFault.POWER_LOSS;
-        goesOn(lab, fault.name(), active -> fault.strike(lab, active));
-    }
-
     @ParameterizedTest
-    @EnumSource(names = {"KILL_SERVER", "CUT_LINK"})
-    @Order(4)
+    @EnumSource(names = {"KILL_SERVER", "POWER_LOSS", "CUT_LINK"})
+    @Order(3)
     void theActiveNodeFails(LabFault fault, Lab lab) throws IOException {
         goesOn(lab, fault.name(), active -> fault.strike(lab, active));
     }
