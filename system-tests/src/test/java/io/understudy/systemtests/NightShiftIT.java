@@ -302,11 +302,12 @@ class NightShiftIT {
                 () -> Layout.NODES.stream().anyMatch(node -> isServed(cluster, node)));
         cluster.bringHome();
         cluster.node(Layout.ALPHA).awaitTold("OUTAGE", before + 1);
-        String english = WokenReader.run(cluster, Layout.ALPHA, "--lang", "en", "events");
-        assertTrue(english.replaceAll("\\s+", " ").contains("Nobody served play from "), english);
-        assertTrue(english.replaceAll("\\s+", " ").contains("the nodes were off."), english);
-        String chinese = WokenReader.run(cluster, Layout.ALPHA, "--lang", "zh-CN", "events");
-        assertTrue(chinese.replaceAll("\\s+", "").contains("各节点已关闭。"), chinese);
+        reader.readsEvent(
+                "12-all-killed",
+                cluster,
+                Layout.ALPHA,
+                "Nobody served play from … the nodes were off.",
+                "各节点已关闭。");
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -104,6 +105,33 @@ final class WokenReader implements AutoCloseable {
             }
         }
         return next;
+    }
+
+    /** Reads of something that is over, on the page of events and by {@code events}. */
+    void readsEvent(String incident, Cluster cluster, String node, String english, String chinese)
+            throws Exception {
+        Map<String, String> expected = Map.of("en", english, "zh-CN", chinese);
+        Browser page = page(cluster, node);
+        page.value("void (location.href = '/events.html')");
+        page.until("location.pathname === '/events.html' && document.querySelector('.log')");
+        for (String language : LANGUAGES) {
+            page.language(language);
+            page.value(
+                    "(field => { field.focus(); field.select(); })(document.getElementById('text'))");
+            String words = expected.get(language);
+            page.type(words.substring(words.lastIndexOf(ANY) + 1).strip());
+            Supplier<String> shown = () -> page.value("document.body.innerText").asText();
+            Await.until(
+                    "the page says\n" + expected.get(language),
+                    LIMIT,
+                    shown,
+                    () -> says(shown.get(), expected.get(language)));
+            page.picture(PICTURES.resolve(incident + "-" + language + ".png"));
+            String told = run(cluster, node, "--lang", language, "events");
+            assertTrue(says(told, expected.get(language)), told);
+        }
+        page.value("void (location.href = '/index.html')");
+        page.until("location.pathname === '/index.html' && document.querySelector('.banner h2')");
     }
 
     /** Waits until a node's headline is of that situation. */
