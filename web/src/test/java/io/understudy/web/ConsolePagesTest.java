@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.web.aaa.FakeRadius;
 import io.understudy.web.browser.Browser;
+import io.understudy.web.devices.FakeDevices;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,9 +26,11 @@ class ConsolePagesTest {
     private static OpenConsole console;
     private static RestServer server;
     private static Browser browser;
+    private static Path run;
 
     @BeforeAll
     static void open(@TempDir Path data) throws Exception {
+        run = data.resolve("run");
         console = OpenConsole.in(data);
         server = console.server();
         browser = console.browser();
@@ -243,7 +248,18 @@ class ConsolePagesTest {
             """;
 
     @Test
-    void everyPageFitsInEveryLanguage() {
+    void everyPageFitsInEveryLanguage() throws Exception {
+        try (FakeRadius radius = new FakeRadius(run);
+                FakeDevices devices = new FakeDevices(run)) {
+            assertEquals(List.of(), cutTexts());
+            assertFalse(radius.asked.isEmpty() || devices.asked.isEmpty(), "parts were not shown");
+        } finally {
+            Files.delete(run.resolve("part-aaa"));
+            Files.delete(run.resolve("part-devices"));
+        }
+    }
+
+    private static List<String> cutTexts() throws IOException {
         browser.value("import('/page/places.js').then((all) => { window.all = all.PLACES; })");
         List<String> pages = new ArrayList<>();
         browser.value("window.all.map((one) => one.page)").forEach(p -> pages.add(p.asText()));
@@ -252,6 +268,10 @@ class ConsolePagesTest {
         for (String page : pages) {
             visit(page + ".html");
             browser.until("document.getElementById('all').innerText.length > 20");
+            if (page.equals("about")) {
+                // Every other page is looked at by a test of its own.
+                browser.look(page);
+            }
             for (String language : List.of("zh-CN", "zh-TW", "ko", "ja", "en")) {
                 browser.language(language);
                 for (int width : new int[] {1440, 400}) {
@@ -263,6 +283,6 @@ class ConsolePagesTest {
                 }
             }
         }
-        assertEquals(List.of(), cut);
+        return cut;
     }
 }

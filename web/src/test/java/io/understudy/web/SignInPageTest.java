@@ -113,5 +113,10 @@ class SignInPageTest {
         browser.press(Browser.Key.ENTER);
         browser.until("document.getElementById('me').checkVisibility()");
         assertTrue(browser.value("document.getElementById('people').hidden").asBoolean());
+        browser.value("void (location.href = '/people.html')");
+        browser.until("document.querySelector('.note.alarm')?.innerText.includes('people.read')");
+        assertEquals("li.wei · viewer", text("#me"));
+        assertTrue(browser.value("!document.querySelector('[data-what=account]')").asBoolean());
+        browser.look("viewer-refused");
     }
 }
