@@ -79,7 +79,6 @@ cases:
   - { shows: an address of another subnet, from: "10.77.0.100/24", to: "10.78.0.100/24", fields: ["instances[0].addresses[0]", "instances[0].addresses[0]"] }
   - { shows: the subnet's broadcast address, from: "10.77.0.100/24", to: "10.77.0.255/24", fields: ["instances[0].addresses[0]"] }
   - { shows: the subnet's own address, from: "10.77.0.100/24", to: "10.77.0.0/24", fields: ["instances[0].addresses[0]"] }
-  - { shows: addresses under a lease too short for the kernel's second, from: "timers: fast", to: "timers: { lease: 1200ms, renew-every: 250ms }", fields: ["instances[0].addresses"] }
   - { shows: the same address twice, from: "fd00::100/64", to: "10.77.0.100/24", fields: ["instances[0].addresses[1]"] }
   - { shows: a moment that is none, from: "after-stop:", to: "at-night:", fields: ["instances[0].hooks.at-night"] }
   - { shows: a hook without a command, from: 'run: ["/etc/understudy/dns", remove]', to: "limit: 1s", fields: ["instances[0].hooks.after-stop.run"] }

@@ -32,6 +32,11 @@ public final class NetworkNamespace implements AutoCloseable {
         return new NetworkNamespace(unique);
     }
 
+    /** Returns its name, as {@code ip netns} lists it. */
+    public String name() {
+        return name;
+    }
+
     /** Runs {@code ip} with these words in it; returns what it says. */
     public String ip(String words) throws IOException {
         List<String> command = new ArrayList<>(List.of("ip", "-n", name));

@@ -154,11 +154,13 @@ public final class NodeRuntime implements AutoCloseable {
             keep(workers::shutdownNow);
             Spawner spawner = keep(new Spawner());
             GuardLink guard = keep(guard(data));
+            // The answer says whether this host has the gate, before any address is here.
+            guard.look();
             Children children = Children.of(node.name(), data, spawner, guard);
             configurations.checkBy(
                     new ServiceChecks(
                             node.name(), new HostChecks(children, data), peering.server(), client),
-                    new AddressChecks(node.name(), peering.server(), client));
+                    new AddressChecks(node.name(), peering.server(), client, guard::ungated));
             Volumes volumes =
                     keep(
                             new Volumes(

@@ -9,6 +9,7 @@ import io.understudy.host.address.HostAddresses;
 import io.understudy.host.guard.Guard;
 import io.understudy.host.guard.GuardSocket;
 import io.understudy.host.guard.Registry;
+import io.understudy.host.port.HostGate;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.port.PortGate;
 import io.understudy.host.systemd.ServiceManager;
@@ -150,6 +151,7 @@ final class Launcher {
         try {
             int found = registry.clearRemnants(CLEAR_NANOS);
             HostAddresses.clear(registry.addressRemnants());
+            HostGate.clear();
             HostPorts.clear(setup.node().name().value());
             if (found > 0) {
                 console.say("node.cleared", found);

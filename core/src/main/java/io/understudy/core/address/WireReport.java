@@ -11,22 +11,25 @@ import java.util.Optional;
  *
  * @param rivals other hosts that claim an address of ours, the last claim of each address
  * @param ports why the ports are not guarded; empty text: they are, as far as any are to be
+ * @param gate why the kernel ends addresses by whole seconds only; empty text: it has the gate
  */
-public record WireReport(List<Rival> rivals, String ports) {
+public record WireReport(List<Rival> rivals, String ports, String gate) {
 
     /** Ends a report. */
     public static final String END = "end";
 
     private static final String RIVAL = "rival";
     private static final String PORTS = "ports";
+    private static final String GATE = "gate";
 
     /** Nothing was heard. */
-    public static final WireReport NOTHING = new WireReport(List.of(), "");
+    public static final WireReport NOTHING = new WireReport(List.of(), "", "");
 
-    /** Copies the list; makes one line of the text. */
+    /** Copies the list; makes one line of each text. */
     public WireReport {
         rivals = List.copyOf(rivals);
         ports = ports.replaceAll("\\s+", " ").trim();
+        gate = gate.replaceAll("\\s+", " ").trim();
     }
 
     /**
@@ -52,6 +55,9 @@ public record WireReport(List<Rival> rivals, String ports) {
         if (!ports.isEmpty()) {
             lines.add(PORTS + " " + ports);
         }
+        if (!gate.isEmpty()) {
+            lines.add(GATE + " " + gate);
+        }
         lines.add(END);
         return lines;
     }
@@ -60,15 +66,18 @@ public record WireReport(List<Rival> rivals, String ports) {
     public static WireReport read(List<String> lines) {
         List<Rival> rivals = new ArrayList<>();
         String ports = "";
+        String gate = "";
         for (String line : lines) {
             String[] words = line.split(" ");
             if (words[0].equals(RIVAL) && words.length == 7) {
                 rival(words).ifPresent(rivals::add);
             } else if (words[0].equals(PORTS)) {
                 ports = line.substring(PORTS.length());
+            } else if (words[0].equals(GATE)) {
+                gate = line.substring(GATE.length());
             }
         }
-        return new WireReport(rivals, ports);
+        return new WireReport(rivals, ports, gate);
     }
 
     private static Optional<Rival> rival(String[] words) {

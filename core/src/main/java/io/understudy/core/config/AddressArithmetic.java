@@ -2,24 +2,35 @@ package io.understudy.core.config;
 
 import io.understudy.core.timing.Timers;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
- * The least lease of an instance with addresses. The kernel counts an address's lifetime in whole
- * seconds, and it must never outlive the lease: so a second of the lease has to be left whenever
- * the address is renewed, also right before the lease itself is renewed.
+ * The lease that a host without the gate needs for addresses. The kernel counts an address's
+ * lifetime in whole seconds, so it ends by the deadline only if the deadline is a second ahead
+ * whenever the address is renewed, also right before the lease itself is renewed.
  */
 public final class AddressArithmetic {
 
     /** The shortest lifetime that the kernel can give. */
-    public static final Duration LIFETIME = Duration.ofSeconds(1);
+    private static final Duration LIFETIME = Duration.ofSeconds(1);
 
     /** How long a renewed lease takes at most to be known to what renews the address. */
-    public static final Duration ON_ITS_WAY = Duration.ofMillis(50);
+    private static final Duration ON_ITS_WAY = Duration.ofMillis(50);
+
+    /** The deadline is before the end of a lease by this and a sixth of the lease. */
+    private static final Duration TO_KILL = Duration.ofMillis(100);
 
     private AddressArithmetic() {}
 
-    /** Returns the shortest lease under which an address stays without a gap. */
-    public static Duration leastLease(Timers timers) {
-        return LIFETIME.plus(timers.renewEvery()).plus(ON_ITS_WAY);
+    /**
+     * Returns a lease of whole seconds under which an address's lifetime alone ends it by the
+     * deadline; empty if the lease of these timers does.
+     */
+    public static Optional<Duration> longerLease(Timers timers) {
+        Duration ahead = LIFETIME.plus(timers.renewEvery()).plus(ON_ITS_WAY);
+        long least = ahead.plus(TO_KILL).toMillis() * 6 / 5;
+        return timers.lease().toMillis() >= least
+                ? Optional.empty()
+                : Optional.of(Duration.ofSeconds((least + 999) / 1000));
     }
 }

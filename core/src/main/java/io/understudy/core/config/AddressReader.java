@@ -3,9 +3,6 @@ package io.understudy.core.config;
 import io.understudy.core.config.NodeConfiguration.Member;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.text.Phrase;
-import io.understudy.core.time.DurationText;
-import io.understudy.core.timing.Timers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads {@code addresses} of an instance: only what can be honoured. */
-record AddressReader(List<NodeName> nodes, Timers timers, Surroundings surroundings) {
+record AddressReader(List<NodeName> nodes, Surroundings surroundings) {
 
     Kind<List<String>> kind() {
         return new Kind<>("a list of addresses", this::read, addresses -> addresses);
@@ -21,17 +18,6 @@ record AddressReader(List<NodeName> nodes, Timers timers, Surroundings surroundi
 
     private Optional<List<String>> read(Section section, String list) {
         List<String> texts = Kind.TEXTS.read(section, list).orElse(List.of());
-        Duration least = AddressArithmetic.leastLease(timers);
-        if (!texts.isEmpty() && timers.lease().compareTo(least) < 0) {
-            section.report(
-                    list,
-                    Phrase.of(
-                            "need-lease",
-                            text(least),
-                            text(timers.lease()),
-                            text(timers.renewEvery())),
-                    Phrase.of("write-lease", text(least)));
-        }
         Set<IpAddress> seen = new HashSet<>();
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
@@ -49,10 +35,6 @@ record AddressReader(List<NodeName> nodes, Timers timers, Surroundings surroundi
             addresses.add(address.get().toString());
         }
         return Optional.of(addresses);
-    }
-
-    private static String text(Duration duration) {
-        return DurationText.format(duration);
     }
 
     private static Phrase mend(String text) {

@@ -58,7 +58,7 @@ final class InstanceKeys {
         NodeName home =
                 keys.or("home", node, usualHome(), i -> i.home())
                         .says("the first; where balanced in turn", "where it belongs");
-        Kind<List<String>> moving = new AddressReader(nodes, timers, surroundings).kind();
+        Kind<List<String>> moving = new AddressReader(nodes, surroundings).kind();
         List<String> addresses =
                 keys.rare("addresses", moving, List.of(), i -> i.addresses())
                         .says("which [move with it](../groups.md#virtual-addresses)");

@@ -1,7 +1,6 @@
 package io.understudy.core.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.address.HostInterface.Own;
 import io.understudy.core.address.HostRules.Kind;
@@ -149,14 +148,19 @@ class HostRulesTest {
     }
 
     @Test
-    void aSecondOfTheLeaseIsLeftBeforeEveryRenewal() {
-        assertEquals(Duration.ofMillis(1450), AddressArithmetic.leastLease(Timers.FAST));
-        assertTrue(AddressArithmetic.leastLease(Timers.FAST).compareTo(Timers.FAST.lease()) < 0);
-        assertTrue(
-                AddressArithmetic.leastLease(Timers.CLASSIC).compareTo(Timers.CLASSIC.lease()) < 0);
-        Timers slow =
-                Timers.FAST.with(
-                        Map.of(Timer.RENEW_EVERY, Duration.ofSeconds(1)), OptionalDouble.empty());
-        assertEquals(Duration.ofMillis(2050), AddressArithmetic.leastLease(slow));
+    void withoutTheGateTheDeadlineMustBeASecondAheadBeforeEveryRenewal() {
+        assertEquals(Optional.of(Duration.ofSeconds(2)), longerLease(1_000, 200));
+        assertEquals(Optional.of(Duration.ofSeconds(2)), longerLease(1_619, 200));
+        assertEquals(Optional.empty(), longerLease(1_620, 200));
+        assertEquals(Optional.empty(), longerLease(2_000, 400));
+        assertEquals(Optional.of(Duration.ofSeconds(3)), longerLease(2_000, 600));
+    }
+
+    private static Optional<Duration> longerLease(long lease, long renewEvery) {
+        Map<Timer, Duration> changes =
+                Map.of(
+                        Timer.LEASE, Duration.ofMillis(lease),
+                        Timer.RENEW_EVERY, Duration.ofMillis(renewEvery));
+        return AddressArithmetic.longerLease(Timers.FAST.with(changes, OptionalDouble.empty()));
     }
 }

@@ -1,10 +1,12 @@
 package io.understudy.host.address;
 
 import io.understudy.core.address.WireReport.Rival;
+import io.understudy.core.config.IpAddress;
 import io.understudy.core.config.VirtualAddress;
 import io.understudy.core.instance.InstanceName;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +16,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps instances' addresses on this host exactly as long as their leases hold. What the kernel is
- * told never outlives the lease: a lifetime of whole seconds, not longer than what is left, renewed
- * several times a second; so the address goes even if this process is stopped. With less than a
- * second left nothing is renewed, and at the end it is taken away.
+ * Keeps instances' addresses on this host exactly as long as their leases hold, and takes them away
+ * at the deadline. If this process is stopped, the kernel does without it: the {@link AddressGate}
+ * silences an address at the deadline, and its lifetime of one second ends it. The lifetime is
+ * renewed only until it reaches the deadline, so it outlives no lease that had a second left.
  *
  * <p>It comes when no other host answers for it any more ({@link Arrivals}).
  *
@@ -52,6 +54,7 @@ public final class AddressKeeper {
     private final Kernel kernel;
     private final Wire wire;
     private final AddressMoves departures;
+    private final AddressGate gate;
     private final LongSupplier nanos;
     private final Map<InstanceName, List<Kept>> wanted = new LinkedHashMap<>();
     private long settleAt;
@@ -65,6 +68,8 @@ public final class AddressKeeper {
         private boolean present;
         private long wantedSince;
         private long renewAt;
+        private boolean refused;
+        private long lifetimeEnd;
         private long cameAt;
         private int announced;
         private long announceAt;
@@ -75,6 +80,7 @@ public final class AddressKeeper {
             this.address = address;
             this.wantedSince = now;
             this.renewAt = now;
+            this.lifetimeEnd = now;
             this.announceAt = now;
             this.defendedAt = now - DEFEND_APART;
         }
@@ -83,10 +89,16 @@ public final class AddressKeeper {
     /**
      * @param departures hears what comes and leaves
      */
-    AddressKeeper(Kernel kernel, Wire wire, AddressMoves departures, LongSupplier nanos) {
+    AddressKeeper(
+            Kernel kernel,
+            Wire wire,
+            AddressMoves departures,
+            AddressGate gate,
+            LongSupplier nanos) {
         this.kernel = kernel;
         this.wire = wire;
         this.departures = departures;
+        this.gate = gate;
         this.nanos = nanos;
         this.settleAt = nanos.getAsLong();
     }
@@ -198,16 +210,30 @@ public final class AddressKeeper {
      */
     public long tick(Function<InstanceName, OptionalLong> validUntil) {
         long now = nanos.getAsLong();
+        Map<Kept, Long> leased = new LinkedHashMap<>();
         long next = Long.MAX_VALUE;
-        List<VirtualAddress> steady = new ArrayList<>();
         for (Map.Entry<InstanceName, List<Kept>> of : wanted.entrySet()) {
-            OptionalLong until = validUntil.apply(of.getKey());
-            long left = until.isPresent() ? until.getAsLong() - now : 0;
+            long until = validUntil.apply(of.getKey()).orElse(now);
             for (Kept kept : of.getValue()) {
-                next = Math.min(next, keep(kept, left, now));
-                if (kept.present && left >= SECOND + RENEW) {
-                    steady.add(kept.address);
+                if (until - now > 0) {
+                    leased.put(kept, until);
+                } else {
+                    end(kept, now);
+                    next = RENEW;
                 }
+            }
+        }
+        // After what goes and before what comes: no address is here without its gate.
+        Map<IpAddress, Long> deadlines = new HashMap<>();
+        leased.forEach((kept, until) -> deadlines.put(kept.address.address(), until));
+        gate.keep(deadlines);
+        List<VirtualAddress> steady = new ArrayList<>();
+        for (Map.Entry<Kept, Long> of : leased.entrySet()) {
+            Kept kept = of.getKey();
+            long until = of.getValue();
+            next = Math.min(next, keep(kept, until, now));
+            if (kept.present && (until - now > SECOND || kept.lifetimeEnd - until > 0)) {
+                steady.add(kept.address);
             }
         }
         settle(steady, now);
@@ -217,7 +243,8 @@ public final class AddressKeeper {
     /**
      * After all that is urgent.
      *
-     * @param here whose leases are long enough for them to be installed anew
+     * @param here those that may be installed anew: a new lifetime ends within the lease, or the
+     *     present one does not either
      */
     private void settle(List<VirtualAddress> here, long now) {
         if (here.isEmpty() || now - settleAt < 0) {
@@ -240,20 +267,18 @@ public final class AddressKeeper {
         }
     }
 
-    private long keep(Kept kept, long left, long now) {
-        if (left <= 0) {
-            if (kept.present) {
-                remove(kept);
-                // Wanted still: it comes again with a lease.
-                kept.renewAt = now;
-            }
-            kept.wantedSince = now;
-            return RENEW;
-        }
-        if (now - kept.renewAt >= 0 && left >= SECOND) {
+    /** The address is wanted still: it comes again with a lease. */
+    private void end(Kept kept, long now) {
+        remove(kept);
+        kept.renewAt = now;
+        kept.wantedSince = now;
+    }
+
+    private long keep(Kept kept, long until, long now) {
+        if (now - renewalAt(kept, until) >= 0) {
             long wait = kept.present ? 0 : arrivals.wait(kept.address, kept.wantedSince, now);
             if (wait > 0) {
-                return wait;
+                return Math.min(wait, until - now);
             }
             renew(kept, now);
         }
@@ -265,8 +290,16 @@ public final class AddressKeeper {
             rivals.answered(kept.address);
             announce(kept, now);
         }
-        long next = left >= SECOND ? Math.max(kept.renewAt - now, 1) : left;
+        long next = Math.max(earlier(renewalAt(kept, until), until) - now, 1);
         return kept.present ? Math.min(next, Math.max(kept.announceAt - now, 1)) : next;
+    }
+
+    /** The last renewal is a second before the deadline, so that both end together. */
+    private static long renewalAt(Kept kept, long until) {
+        if (!kept.present || kept.refused) {
+            return kept.renewAt;
+        }
+        return kept.lifetimeEnd - until >= 0 ? until : earlier(kept.renewAt, until - SECOND);
     }
 
     private void renew(Kept kept, long now) {
@@ -276,6 +309,8 @@ public final class AddressKeeper {
         }
         try {
             kernel.install(kept.address, LIFETIME_SECONDS);
+            kept.refused = false;
+            kept.lifetimeEnd = now + LIFETIME_SECONDS * SECOND;
             if (!kept.present) {
                 kept.present = true;
                 kept.cameAt = now;
@@ -286,6 +321,7 @@ public final class AddressKeeper {
             }
             kept.problem = "";
         } catch (IOException e) {
+            kept.refused = true;
             complain(kept, e);
         }
     }
@@ -305,14 +341,19 @@ public final class AddressKeeper {
 
     private void remove(Kept kept) {
         if (!kept.present) {
+            // The gate knows an address before it comes.
+            if (kept.lifetimeEnd - nanos.getAsLong() <= 0) {
+                gate.gone(kept.address.address());
+            }
             return;
         }
         try {
             kernel.remove(kept.address);
+            gate.gone(kept.address.address());
             departures.left(kept.address);
             LOG.log(System.Logger.Level.INFO, "{0} is not here any more", kept.address);
         } catch (IOException e) {
-            // Its lifetime ends it within a second.
+            // The gate silences it, and its lifetime ends it.
             complain(kept, e);
         }
         kept.present = false;

@@ -27,8 +27,10 @@ public final class HostAddresses implements AutoCloseable {
      * @param onRival called, on a thread of this object, when another host claims an address that
      *     is here: {@link AddressKeeper#tick} is due
      * @param departures hears what comes and leaves, on the keeper's thread
+     * @param gate silences addresses at their deadlines
      */
-    public HostAddresses(LongSupplier nanos, Runnable onRival, AddressMoves departures) {
+    public HostAddresses(
+            LongSupplier nanos, Runnable onRival, AddressMoves departures, AddressGate gate) {
         Kernel kernel;
         Wire wire;
         try {
@@ -42,7 +44,7 @@ public final class HostAddresses implements AutoCloseable {
             kernel = new Refusing(why);
             wire = new Mute("");
         }
-        keeper = new AddressKeeper(kernel, wire, departures, nanos);
+        keeper = new AddressKeeper(kernel, wire, departures, gate, nanos);
     }
 
     private Wire wire(Sockets sockets, Runnable onRival) {

@@ -3,7 +3,6 @@ package io.understudy.host.address;
 import com.sun.jna.LastErrorException;
 import io.understudy.core.config.VirtualAddress;
 import java.io.IOException;
-import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -178,12 +177,13 @@ final class Netlink implements Kernel, AutoCloseable {
         }
     }
 
-    private static int card(VirtualAddress address) throws IOException {
-        NetworkInterface device = NetworkInterface.getByName(address.device());
-        if (device == null) {
+    /** Java's own way reads all addresses of the host each time: too dear for hundreds. */
+    private int card(VirtualAddress address) throws IOException {
+        int card = sockets.if_nametoindex(address.device());
+        if (card == 0) {
             throw new IOException("there is no interface " + address.device() + " on this host");
         }
-        return device.getIndex();
+        return card;
     }
 
     private void begin(short type, short flags) {

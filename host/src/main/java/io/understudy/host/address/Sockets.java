@@ -43,6 +43,9 @@ public interface Sockets extends Library {
     /** See close(2). */
     int close(int socket) throws LastErrorException;
 
+    /** See if_nametoindex(3): 0 where there is no such interface. */
+    int if_nametoindex(String name);
+
     /** See strerror(3). */
     String strerror(int number);
 

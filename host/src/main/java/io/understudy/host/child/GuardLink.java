@@ -131,6 +131,11 @@ public final class GuardLink implements AutoCloseable {
         return answers.last();
     }
 
+    /** Returns whether the guard last told that the kernel ends addresses by whole seconds only. */
+    public boolean ungated() {
+        return !heard().gate().isEmpty();
+    }
+
     /** Ends the line. The guard takes that as the end of the node and kills all children. */
     @Override
     public void close() {

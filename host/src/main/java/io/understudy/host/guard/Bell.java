@@ -22,6 +22,11 @@ final class Bell {
         condition.signalAll();
     }
 
+    /** Ends a wait without ringing: the thread sees anew how long it may wait. */
+    void nudge() {
+        condition.signalAll();
+    }
+
     /** Waits for at most {@code nanos}; returns whether it has rung since it was last heard. */
     boolean await(long nanos) throws InterruptedException {
         if (!rung) {

@@ -4,6 +4,8 @@ import io.understudy.core.address.WireReport;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.address.AddressKeeper;
 import io.understudy.host.address.HostAddresses;
+import io.understudy.host.port.HostGate;
+import io.understudy.host.port.LeasedAddresses;
 import io.understudy.host.port.PortGate;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.Enclosure;
@@ -37,6 +39,9 @@ public final class Guard implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Guard.class.getName());
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** So long a renewal waits for those of other instances: the kernel is told all in one go. */
+    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final LongSupplier nanos;
     private final RegistryWriter registry;
     private final ReentrantLock lock = new ReentrantLock();
@@ -44,6 +49,7 @@ public final class Guard implements AutoCloseable {
     private final LeaseEnds leases = new LeaseEnds();
     private final HostAddresses host;
     private final AddressKeeper addresses;
+    private final LeasedAddresses gate;
     private final PortGate ports;
     private final Map<Long, GuardedChild> children = new LinkedHashMap<>();
     private final RememberedTrees trees = new RememberedTrees();
@@ -58,6 +64,7 @@ public final class Guard implements AutoCloseable {
     private boolean connected;
     private boolean closed;
     private long lookedAt;
+    private long roundAt;
 
     /**
      * Starts the thread.
@@ -70,8 +77,9 @@ public final class Guard implements AutoCloseable {
         this.sentinel = new Sentinel(registry.file());
         this.registry = new RegistryWriter(registry, sentinel);
         this.lookedAt = nanos.getAsLong();
+        this.gate = HostGate.open(nanos);
         // Rings when another host claims an address that is here.
-        this.host = new HostAddresses(nanos, () -> locked(() -> {}), ports.departures());
+        this.host = new HostAddresses(nanos, () -> locked(() -> {}), ports.departures(), gate);
         this.addresses = host.keeper();
         this.ports = ports;
         this.thread = new Thread(this::enforce, "guard");
@@ -139,16 +147,19 @@ public final class Guard implements AutoCloseable {
     }
 
     /**
-     * Kills the app server and all its children if it holds a lease and has been still for most of
-     * it: it hangs, and a peer is ready to go on. Nothing otherwise. Returns at once; {@link
-     * #isStopped()} says when all are gone.
+     * Kills the app server and all its children if it has been still for most of a lease, and a
+     * deadline has passed: it hangs, and a peer is ready to go on. Nothing otherwise. Returns at
+     * once; {@link #isStopped()} says when all are gone.
      *
      * @param peer who asks, for the log
      */
     public void fence(String peer) {
         locked(
                 () -> {
-                    if (jvmAlive && connected && stillness.tooLong()) {
+                    if (jvmAlive
+                            && connected
+                            && stillness.tooLong()
+                            && leases.anyOver(nanos.getAsLong())) {
                         LOG.log(
                                 System.Logger.Level.WARNING,
                                 "ended the server process: it has been still for {0} ms, and {1} is"
@@ -182,6 +193,9 @@ public final class Guard implements AutoCloseable {
                     stillness.lease(instance, left);
                     if (leases.set(instance, validUntilNanos, now)) {
                         changed.ring();
+                    } else if (roundAt - now > GATHER_NANOS) {
+                        roundAt = now + GATHER_NANOS;
+                        changed.nudge();
                     }
                 });
     }
@@ -203,7 +217,7 @@ public final class Guard implements AutoCloseable {
     }
 
     WireReport heardOnTheWire() {
-        return new WireReport(addresses.rivals(), ports.problem());
+        return new WireReport(addresses.rivals(), ports.problem(), gate.problem());
     }
 
     /** Returns what keeps the instances' addresses; to be changed by {@link #noted} only. */
@@ -305,6 +319,7 @@ public final class Guard implements AutoCloseable {
         }
         // Addresses that are still here go with their lifetime; ports are as if never guarded.
         host.close();
+        gate.close();
         ports.close();
     }
 
@@ -368,7 +383,8 @@ public final class Guard implements AutoCloseable {
                 if (!doomed.isEmpty() || found) {
                     wait = Math.min(wait, doomed.retryNanos());
                 }
-                sleep(now + Math.max(wait, 1));
+                roundAt = now + Math.max(wait, 1);
+                sleep();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -377,9 +393,11 @@ public final class Guard implements AutoCloseable {
         }
     }
 
-    /** Until {@code due} or a change: looks only whether the app server goes on, which is cheap. */
-    private void sleep(long due) throws InterruptedException {
-        while (due - lookedAt > 0 && !changed.await(stillness.nextLook(due - lookedAt))) {
+    /**
+     * Until the next round or a change: looks only whether the app server goes on, which is cheap.
+     */
+    private void sleep() throws InterruptedException {
+        while (roundAt - lookedAt > 0 && !changed.await(stillness.nextLook(roundAt - lookedAt))) {
             lookedAt = nanos.getAsLong();
             stillness.look(lookedAt);
         }

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /** Until when each instance's lease holds. Used under the guard's lock. */
 public final class LeaseEnds {
 
-    /** With less left an address is not renewed, and waits for the next renewal of the lease. */
-    private static final long ENOUGH_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** With less left the kernel is told of a renewal at once. */
+    private static final long ENOUGH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Map<InstanceName, Long> leases = new HashMap<>();
 
@@ -19,8 +19,8 @@ public final class LeaseEnds {
      * Sets a lease.
      *
      * @param validUntilNanos 0: none
-     * @return whether something is to be done about it before what was next anyway: not if a lease
-     *     goes on that was far from its end, as hundreds do several times a second
+     * @return whether something is to be done about it at once: not if a lease goes on that was far
+     *     from its end, as hundreds do several times a second
      */
     boolean set(InstanceName instance, long validUntilNanos, long now) {
         if (validUntilNanos == 0) {
@@ -46,6 +46,11 @@ public final class LeaseEnds {
     boolean isValid(InstanceName instance, long now) {
         Long until = leases.get(instance);
         return until != null && until - now > 0;
+    }
+
+    /** Returns whether a lease has run out that was neither renewed nor given up. */
+    boolean anyOver(long now) {
+        return leases.values().stream().anyMatch(until -> until - now <= 0);
     }
 
     /** Returns how long until the first of the valid leases of {@code instances} ends. */

@@ -1,5 +1,6 @@
 package io.understudy.host.guard;
 
+import io.understudy.host.port.HostGate;
 import io.understudy.host.process.MarkedProcesses;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,10 +48,14 @@ final class Sentinel implements AutoCloseable {
                 done <"$registry"
             }
             read -r word
+            gate=
             while read -r kind rest; do
+                [ "$kind" = address ] || continue
                 # Word splitting is meant: ADDRESS/PREFIX dev INTERFACE.
-                [ "$kind" != address ] || ip address delete $rest
+                if ip address delete $rest; then gate=${gate:-idle}; else gate=needed; fi
             done <"$registry"
+            # Without the command nft the gate's elements end by themselves, within seconds.
+            [ "$gate" != idle ] || nft 'delete table inet TABLE; delete table arp TABLE' &
             server=$(server)
             looks=0
             while [ -z "$word" ] && [ $looks -lt 300 ] && ! over $server; do
@@ -79,6 +84,7 @@ final class Sentinel implements AutoCloseable {
                 done
             done
             """
+                    .replace("TABLE", HostGate.TABLE)
                     .replace("VARIABLE", MarkedProcesses.VARIABLE);
 
     private final Path registry;

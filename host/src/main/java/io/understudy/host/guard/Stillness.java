@@ -18,7 +18,7 @@ final class Stillness {
 
     private static final long LOOK_EVERY = 100_000_000L;
 
-    /** Of a lease; what is left of it, by the asker's challenge, is too long to wait. */
+    /** Of a lease: more than lies between two renewals, less than is left before the next. */
     private static final double PART_OF_LEASE = 0.6;
 
     private final Map<InstanceName, Long> lengths = new HashMap<>();

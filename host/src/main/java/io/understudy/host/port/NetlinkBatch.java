@@ -18,11 +18,11 @@ final class NetlinkBatch {
     private static final int END = 17;
     private static final int REQUEST = 1;
     private static final int ACKNOWLEDGE = 4;
-    private static final byte INET = 1;
     private static final int NESTED = 0x8000;
 
     private final ByteBuffer bytes;
     private final Deque<Integer> nests = new ArrayDeque<>();
+    private final byte family;
     private final int first;
     private int sequence;
     private int message = -1;
@@ -31,11 +31,13 @@ final class NetlinkBatch {
     /**
      * Begins a transaction.
      *
-     * @param capacity in bytes; what does not fit is a mistake of the caller
+     * @param room is overwritten; what does not fit is a mistake of the caller
+     * @param family of the table that it changes
      * @param sequence of its first message
      */
-    NetlinkBatch(int capacity, int sequence) {
-        this.bytes = ByteBuffer.allocate(capacity).order(ByteOrder.nativeOrder());
+    NetlinkBatch(byte[] room, byte family, int sequence) {
+        this.family = family;
+        this.bytes = ByteBuffer.wrap(room).order(ByteOrder.nativeOrder());
         this.first = sequence;
         this.sequence = sequence;
         header(BEGIN, REQUEST, (byte) 0, SUBSYSTEM);
@@ -50,15 +52,15 @@ final class NetlinkBatch {
      */
     NetlinkBatch message(int type, int flags) {
         close();
-        header(SUBSYSTEM << 8 | type, REQUEST | ACKNOWLEDGE | flags, INET, 0);
+        header(SUBSYSTEM << 8 | type, REQUEST | ACKNOWLEDGE | flags, family, 0);
         messages++;
         return this;
     }
 
-    private void header(int type, int flags, byte family, int resource) {
+    private void header(int type, int flags, byte about, int resource) {
         message = bytes.position();
         bytes.putInt(0).putShort((short) type).putShort((short) flags).putInt(sequence++).putInt(0);
-        bytes.put(family).put((byte) 0).put((byte) (resource >> 8)).put((byte) resource);
+        bytes.put(about).put((byte) 0).put((byte) (resource >> 8)).put((byte) resource);
     }
 
     private void close() {

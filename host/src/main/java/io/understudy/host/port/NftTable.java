@@ -8,15 +8,24 @@ import java.nio.ByteOrder;
 import java.util.List;
 
 /**
- * The words for one table of nf_tables, family inet, with one chain; and the line to the kernel:
- * netlink, no process, and no command nft. For one thread at a time.
+ * The words for one table of nf_tables, and the line to the kernel: netlink, no process, and no
+ * command nft. For one thread at a time.
  */
 final class NftTable implements AutoCloseable {
 
-    /** Ranks of a chain in the way of a packet (NF_INET_*). */
+    /** Families of tables and of packets (NFPROTO_*). */
+    static final byte INET = 1;
+
+    static final byte IPV4 = 2;
+    static final byte ARP = 3;
+    static final byte IPV6 = 10;
+
+    /** Ranks of a chain in the way of a packet (NF_INET_*, NF_ARP_*). */
     static final int PREROUTING = 0;
 
     static final int INPUT = 1;
+    static final int POSTROUTING = 4;
+    static final int ARP_OUTPUT = 1;
 
     static final int META_IIF = 4;
     static final int META_NFPROTO = 15;
@@ -33,6 +42,7 @@ final class NftTable implements AutoCloseable {
     private static final int DELETE_TABLE = 2;
     private static final int NEW_CHAIN = 3;
     private static final int NEW_RULE = 6;
+    private static final int DELETE_RULE = 8;
     private static final int NEW_SET = 9;
     private static final int NEW_ELEMENT = 12;
     private static final int DELETE_ELEMENT = 14;
@@ -41,15 +51,18 @@ final class NftTable implements AutoCloseable {
     private static final int ERROR = 2;
     private static final int LIST_ELEMENT = 1;
     private static final int TIMEOUT_FLAG = 0x10;
-    private static final int BEFORE_OTHERS = -10;
-    private static final String CHAIN = "all";
     private static final int CAPACITY = 1 << 18;
     private static final int PIECE = 500;
     private static final long ANSWER_LIMIT_MILLIS = 1_000;
 
+    /** The kernel rounds a time down to its ticks, of up to 10 ms, and takes none for "never". */
+    private static final long LONGEST_TICK_MILLIS = 10;
+
     private final Sockets sockets;
     private final int socket;
+    private final byte family;
     private final String name;
+    private final byte[] room = new byte[CAPACITY];
     private final byte[] answer = new byte[8192];
     private int sequence = 1;
 
@@ -76,10 +89,12 @@ final class NftTable implements AutoCloseable {
     /**
      * Opens the line.
      *
+     * @param family {@link #INET} or {@link #ARP}
      * @param name of letters, digits, dashes and underscores
      * @throws IOException if the kernel refuses it
      */
-    NftTable(Sockets sockets, String name) throws IOException {
+    NftTable(Sockets sockets, byte family, String name) throws IOException {
+        this.family = family;
         this.sockets = sockets;
         this.name = name;
         try {
@@ -92,9 +107,9 @@ final class NftTable implements AutoCloseable {
         }
     }
 
-    /** Begins a transaction. */
+    /** Begins a transaction; the one before is over. */
     NetlinkBatch begin() {
-        return new NetlinkBatch(CAPACITY, sequence);
+        return new NetlinkBatch(room, family, sequence);
     }
 
     /** Takes the table away, whether it is there or not. */
@@ -104,13 +119,20 @@ final class NftTable implements AutoCloseable {
         batch.message(DELETE_TABLE, 0).text(1, name);
     }
 
-    /** Makes the table; it must not be there. */
+    /** Does that in a transaction of its own. */
+    void remove() throws IOException {
+        NetlinkBatch batch = begin();
+        remove(batch);
+        carryOut(batch);
+    }
+
+    /** Makes the table, unless it is there. */
     void create(NetlinkBatch batch) {
         batch.message(NEW_TABLE, CREATE).text(1, name);
     }
 
     /**
-     * Makes a set.
+     * Makes a set, unless it is there.
      *
      * @param ends whether its elements end by themselves
      * @param id another number for each set of a transaction
@@ -126,10 +148,26 @@ final class NftTable implements AutoCloseable {
         batch.message(DELETE_ELEMENT, 0).text(1, name).text(2, set);
     }
 
-    /** A list's length is of 16 bits, so a long one is given in pieces. */
+    /** Takes elements out of a set whose elements end, whether they are in it or not. */
+    void takeOut(NetlinkBatch batch, String set, List<byte[]> keys) {
+        // Added so that they can be deleted, for longer than a transaction takes.
+        fill(batch, set, keys.stream().map(key -> new Element(key, ANSWER_LIMIT_MILLIS)).toList());
+        list(batch, DELETE_ELEMENT, 0, set, keys.stream().map(key -> new Element(key, 0)).toList());
+    }
+
+    /** Adds elements, but those that would end within a tick of the kernel. */
     void fill(NetlinkBatch batch, String set, List<Element> elements) {
+        List<Element> lasting =
+                elements.stream()
+                        .filter(e -> e.millis() == 0 || e.millis() >= LONGEST_TICK_MILLIS)
+                        .toList();
+        list(batch, NEW_ELEMENT, CREATE, set, lasting);
+    }
+
+    /** A list's length is of 16 bits, so a long one is given in pieces. */
+    private void list(NetlinkBatch batch, int type, int flags, String set, List<Element> elements) {
         for (int from = 0; from < elements.size(); from += PIECE) {
-            batch.message(NEW_ELEMENT, CREATE).text(1, name).text(2, set).nest(3);
+            batch.message(type, flags).text(1, name).text(2, set).nest(3);
             for (Element e : elements.subList(from, Math.min(from + PIECE, elements.size()))) {
                 batch.nest(LIST_ELEMENT).nest(1).raw(1, e.key()).end();
                 if (e.millis() > 0) {
@@ -141,16 +179,22 @@ final class NftTable implements AutoCloseable {
         }
     }
 
-    /** Makes the chain, which lets through what no rule decides. */
-    void chain(NetlinkBatch batch, int hook) {
-        batch.message(NEW_CHAIN, CREATE).text(1, name).text(3, CHAIN);
-        batch.nest(4).number(1, hook).number(2, BEFORE_OTHERS).end();
+    /**
+     * Makes a chain, or takes all rules out of the one that is there. It lets through what no rule
+     * decides.
+     *
+     * @param priority among the chains of the hook, the lowest first
+     */
+    void chain(NetlinkBatch batch, String chain, int hook, int priority) {
+        batch.message(NEW_CHAIN, CREATE).text(1, name).text(3, chain);
+        batch.nest(4).number(1, hook).number(2, priority).end();
         batch.number(5, ACCEPT).text(7, "filter");
+        batch.message(DELETE_RULE, 0).text(1, name).text(2, chain);
     }
 
-    /** Begins a rule at the chain's end; {@link NetlinkBatch#end} ends it. */
-    void rule(NetlinkBatch batch) {
-        batch.message(NEW_RULE, CREATE | APPEND).text(1, name).text(2, CHAIN).nest(4);
+    /** Begins a rule at a chain's end; {@link NetlinkBatch#end} ends it. */
+    void rule(NetlinkBatch batch, String chain) {
+        batch.message(NEW_RULE, CREATE | APPEND).text(1, name).text(2, chain).nest(4);
     }
 
     private static NetlinkBatch expression(NetlinkBatch batch, String name) {

@@ -2,7 +2,10 @@ package io.understudy.host.port;
 
 import static io.understudy.host.port.NftTable.ACCEPT;
 import static io.understudy.host.port.NftTable.DROP;
+import static io.understudy.host.port.NftTable.INET;
 import static io.understudy.host.port.NftTable.INPUT;
+import static io.understudy.host.port.NftTable.IPV4;
+import static io.understudy.host.port.NftTable.IPV6;
 import static io.understudy.host.port.NftTable.META_IIF;
 import static io.understudy.host.port.NftTable.META_L4PROTO;
 import static io.understudy.host.port.NftTable.META_NFPROTO;
@@ -49,8 +52,8 @@ final class Nftables implements PortKernel {
     private static final String GUARDED = "guarded";
     private static final int LOOPBACK = 1;
     private static final String OPEN = "open";
-    private static final byte IPV4 = 2;
-    private static final byte IPV6 = 10;
+    private static final String CHAIN = "all";
+    private static final int BEFORE_OTHERS = -10;
 
     private final NftTable ports;
     private final NftTable left;
@@ -62,10 +65,10 @@ final class Nftables implements PortKernel {
      * @throws IOException if the kernel refuses it
      */
     Nftables(Sockets sockets, String node) throws IOException {
-        ports = new NftTable(sockets, "understudy-" + node);
+        ports = new NftTable(sockets, INET, "understudy-" + node);
         try {
             // With an underscore, which no node's name has: never another node's first table.
-            left = new NftTable(sockets, "understudy_left-" + node);
+            left = new NftTable(sockets, INET, "understudy_left-" + node);
         } catch (IOException e) {
             ports.close();
             throw e;
@@ -80,16 +83,16 @@ final class Nftables implements PortKernel {
         ports.set(batch, GUARDED, Kind.SERVICE, false, 1);
         ports.set(batch, OPEN, Kind.SERVICE, true, 2);
         ports.fill(batch, GUARDED, guarded.stream().map(port -> element(port, 0)).toList());
-        ports.chain(batch, INPUT);
-        ports.rule(batch);
+        ports.chain(batch, CHAIN, INPUT, BEFORE_OTHERS);
+        ports.rule(batch, CHAIN);
         NftTable.matches(batch, META_IIF, NftTable.native32(LOOPBACK));
         NftTable.verdict(batch, ACCEPT);
         batch.end();
-        ports.rule(batch);
+        ports.rule(batch, CHAIN);
         closed(batch, TCP);
         NftTable.reset(batch);
         batch.end();
-        ports.rule(batch);
+        ports.rule(batch, CHAIN);
         closed(batch, UDP);
         NftTable.verdict(batch, DROP);
         batch.end();
@@ -126,7 +129,7 @@ final class Nftables implements PortKernel {
         left.remove(batch);
         if (!millis.isEmpty()) {
             left.create(batch);
-            left.chain(batch, PREROUTING);
+            left.chain(batch, CHAIN, PREROUTING, BEFORE_OTHERS);
             // Where in a header the address is that a packet is sent to: RFC 791, RFC 8200.
             refuse(batch, "left4", Kind.IPV4, IPV4, 16, 1, millis);
             refuse(batch, "left6", Kind.IPV6, IPV6, 24, 2, millis);
@@ -149,7 +152,7 @@ final class Nftables implements PortKernel {
                         .toList();
         left.set(batch, set, kind, true, id);
         left.fill(batch, set, elements);
-        left.rule(batch);
+        left.rule(batch, CHAIN);
         NftTable.matches(batch, META_NFPROTO, family);
         NftTable.matches(batch, META_L4PROTO, TCP);
         NftTable.read(batch, NETWORK_HEADER, offset, kind.bytes());
@@ -160,11 +163,8 @@ final class Nftables implements PortKernel {
 
     @Override
     public void clear() throws IOException {
-        for (NftTable table : List.of(ports, left)) {
-            NetlinkBatch batch = table.begin();
-            table.remove(batch);
-            table.carryOut(batch);
-        }
+        ports.remove();
+        left.remove();
     }
 
     @Override

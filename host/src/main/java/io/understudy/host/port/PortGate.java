@@ -33,7 +33,7 @@ public final class PortGate implements AutoCloseable {
     private final LongSupplier nanos;
     private final Map<InstanceName, Set<Integer>> ports = new HashMap<>();
     private Set<Integer> guarded = Set.of();
-    private Set<Integer> opened = Set.of();
+    private Map<Integer, Long> opened = Map.of();
     private boolean made;
     private long dueAt;
     private volatile String problem = "";
@@ -93,24 +93,28 @@ public final class PortGate implements AutoCloseable {
         }
         long now = nanos.getAsLong();
         Map<Integer, Long> open = open(validUntil, now);
-        boolean changed = made && !open.keySet().equals(opened);
+        boolean changed = made && !open.equals(opened);
         if (changed || now - dueAt >= 0) {
             tell(open, now);
         }
-        long first = open.values().stream().mapToLong(millis -> millis * MILLI).min().orElse(RENEW);
+        long first = open.values().stream().mapToLong(until -> until - now).min().orElse(RENEW);
         boolean nothingToRenew = made && opened.isEmpty();
         return nothingToRenew ? Long.MAX_VALUE : Math.max(1, Math.min(first, dueAt - now));
     }
 
-    /** A port that several instances have is open while one of them may serve. */
+    /**
+     * Returns until when ports are open: one that several instances have, while one of them may
+     * serve.
+     */
     private Map<Integer, Long> open(Function<InstanceName, OptionalLong> validUntil, long now) {
         Map<Integer, Long> open = new TreeMap<>();
         ports.forEach(
                 (instance, numbers) -> {
                     OptionalLong until = validUntil.apply(instance);
-                    long left = until.isPresent() ? (until.getAsLong() - now) / MILLI : 0;
-                    if (left > 0) {
-                        numbers.forEach(port -> open.merge(port, left, Math::max));
+                    if (until.isPresent() && until.getAsLong() - now >= MILLI) {
+                        for (int port : numbers) {
+                            open.merge(port, until.getAsLong(), (a, b) -> a - b > 0 ? a : b);
+                        }
                     }
                 });
         return open;
@@ -123,15 +127,17 @@ public final class PortGate implements AutoCloseable {
                 made = true;
                 LOG.log(System.Logger.Level.INFO, "ports {0} are open only under a lease", guarded);
             }
-            kernel.open(open);
-            opened = Set.copyOf(open.keySet());
+            Map<Integer, Long> millis = new TreeMap<>();
+            open.forEach((port, until) -> millis.put(port, (until - now) / MILLI));
+            kernel.open(millis);
+            opened = open;
             dueAt = now + RENEW;
             problem = "";
         } catch (IOException e) {
             // Somebody may have flushed all rules: the table is made again at once, then calmly.
             dueAt = made ? now : now + TRY_AGAIN;
             made = false;
-            opened = Set.of();
+            opened = Map.of();
             complain(e);
         }
     }

@@ -22,6 +22,8 @@ class AddressKeeperTest {
 
     private long now = 5_000 * MILLI;
     private long until;
+    private long ahead = 2_000 * MILLI;
+    private final NotedGate gate = new NotedGate();
     private long goneAt = Long.MIN_VALUE;
     private boolean refuses;
     private long answersUntil;
@@ -37,11 +39,13 @@ class AddressKeeperTest {
                     if (refuses) {
                         throw new IOException(address + ": not permitted");
                     }
+                    assertEquals(until, gate.deadlines.get(address.address()), "its gate");
                     goneAt = now + seconds * 1_000 * MILLI;
                 }
 
                 @Override
                 public void remove(VirtualAddress address) {
+                    assertTrue(gate.deadlines.containsKey(address.address()), "gated until gone");
                     goneAt = now;
                 }
 
@@ -78,6 +82,7 @@ class AddressKeeperTest {
                             moves.add("comes");
                         }
                     },
+                    gate,
                     () -> now);
 
     private boolean here() {
@@ -89,7 +94,7 @@ class AddressKeeperTest {
         long end = now + millis * MILLI;
         while (now < end) {
             if (renewing) {
-                until = now + 2_000 * MILLI;
+                until = now + ahead;
             }
             long wait = keeper.tick(instance -> OptionalLong.of(until));
             now = Math.min(end, now + Math.min(wait, 50 * MILLI));
@@ -124,6 +129,25 @@ class AddressKeeperTest {
         }
         assertFalse(here());
         assertFalse(keeper.anyHere());
+    }
+
+    @Test
+    void underALeaseOfLessThanASecondItStaysIsSettledAndGoesAtTheDeadline() {
+        ahead = 733 * MILLI;
+        keeper.serve(NMS, List.of(ADDRESS));
+        run(20, true);
+        for (int renewal = 0; renewal < 25; renewal++) {
+            run(1, true);
+            assertEquals(until, gate.deadlines.get(ADDRESS.address()));
+            assertTrue(goneAt >= until, "its lifetime ends before the deadline");
+            run(199, false);
+        }
+        assertEquals(3, settled.size(), "when it came, and every two seconds");
+        run((until - now) / MILLI - 1, false);
+        assertTrue(here());
+        run(2, false);
+        assertEquals(until, goneAt);
+        assertTrue(gate.deadlines.isEmpty(), gate.deadlines.toString());
     }
 
     @Test

@@ -49,6 +49,7 @@ class ChangedAddressesTest {
                         @Override
                         public void comes(VirtualAddress address) {}
                     },
+                    new NotedGate(),
                     () -> now);
 
     private static VirtualAddress address(String text) {

@@ -3,6 +3,8 @@ package io.understudy.host.address;
 import io.understudy.core.address.WireReport;
 import io.understudy.core.config.VirtualAddress;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.host.port.HostGate;
+import io.understudy.host.port.LeasedAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -34,14 +36,15 @@ final class KeeperMain {
                     @Override
                     public void comes(VirtualAddress address) {}
                 };
-        try (HostAddresses host = new HostAddresses(System::nanoTime, () -> {}, unheard)) {
+        try (LeasedAddresses gate = HostGate.open(System::nanoTime);
+                HostAddresses host = new HostAddresses(System::nanoTime, () -> {}, unheard, gate)) {
             host.keeper().serve(InstanceName.of("nms"), addresses);
             WireReport told = WireReport.NOTHING;
             Thread input = new Thread(KeeperMain::readAll);
             input.setDaemon(true);
             input.start();
             while (end - System.nanoTime() > 0 && input.isAlive()) {
-                WireReport heard = new WireReport(host.keeper().rivals(), "");
+                WireReport heard = new WireReport(host.keeper().rivals(), "", "");
                 if (!heard.equals(told)) {
                     heard.lines().forEach(System.out::println);
                     told = heard;

@@ -22,6 +22,7 @@ class GuardAnswersTest {
                                         "02:00:00:00:00:01",
                                         true,
                                         5)),
+                        "",
                         "");
         byte[] bytes = (String.join("\n", report.lines()) + "\n").getBytes(UTF_8);
         for (int cut = 0; cut < bytes.length; cut++) {

@@ -168,6 +168,20 @@ class GuardTest {
     }
 
     @Test
+    void sparesAStillServerUntilItsDeadline() throws Exception {
+        Process server = servingServer(TimeUnit.SECONDS.toNanos(1));
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        guard.lease(NMS, deadline);
+        await(
+                () -> {
+                    guard.fence("beta");
+                    return guard.isHung();
+                });
+        assertTrue(System.nanoTime() - deadline >= 0, "ended while its lease held");
+        assertTrue(server.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    @Test
     void sparesAServerThatSpeaks() throws Exception {
         Process server = servingServer(TimeUnit.MILLISECONDS.toNanos(400));
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);

@@ -7,6 +7,7 @@ import io.understudy.core.address.AddressReview.Elsewhere;
 import io.understudy.core.address.AddressReview.Lack;
 import io.understudy.core.address.HostInterface;
 import io.understudy.core.address.HostInterface.Own;
+import io.understudy.core.config.AddressArithmetic;
 import io.understudy.core.config.ConfiguredAddress;
 import io.understudy.core.config.GroupConfiguration;
 import io.understudy.core.config.InstanceConfiguration;
@@ -23,22 +24,40 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
  * Holds the addresses of a group file against the interfaces of the nodes that are to have them:
  * each node is asked for its own, over the peer protocol.
+ *
+ * @param ungated whether this host's kernel ends addresses by whole seconds only
  */
-public record AddressChecks(NodeName self, PeerServer server, PeerClient client) {
+public record AddressChecks(
+        NodeName self, PeerServer server, PeerClient client, BooleanSupplier ungated) {
 
     private static final String PATH = "/address/interfaces";
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
-    /** On the wire: a host's interfaces, and whether its node may change addresses. */
-    record Told(boolean permitted, List<Card> interfaces) {}
+    /**
+     * On the wire: a host's interfaces, whether its node may change addresses, and lacks the gate.
+     */
+    record Told(boolean permitted, Boolean ungated, List<Card> interfaces) {
+        Told {
+            // A member of another version may not say.
+            ungated = Boolean.TRUE.equals(ungated);
+        }
+    }
 
     /** On the wire: an interface; addresses as {@code ADDRESS/PREFIX}. */
     record Card(String name, List<String> addresses) {}
+
+    /**
+     * A node without the gate, on which addresses of a group may outlive their lease.
+     *
+     * @param lease under which they would not
+     */
+    public record WholeSeconds(NodeName node, GroupConfiguration group, Duration lease) {}
 
     /**
      * What was found.
@@ -48,16 +67,18 @@ public record AddressChecks(NodeName self, PeerServer server, PeerClient client)
      *     names, which that node does not have
      * @param notPermitted nodes that may not change addresses
      * @param notAsked nodes that did not answer
+     * @param wholeSeconds where a lease is too short for a kernel
      */
     public record Findings(
             List<Lack> lacks,
             List<Elsewhere> elsewhere,
             Set<NodeName> notPermitted,
-            Set<NodeName> notAsked) {}
+            Set<NodeName> notAsked,
+            List<WholeSeconds> wholeSeconds) {}
 
     /** Answers for this host from now on. */
     public AddressChecks {
-        server.handle(PATH, request -> told());
+        server.handle(PATH, request -> told(ungated));
     }
 
     /**
@@ -71,9 +92,10 @@ public record AddressChecks(NodeName self, PeerServer server, PeerClient client)
                 .thenApply(told -> HostInterface.place(address, interfaces(told)));
     }
 
-    private static Told told() {
+    private static Told told(BooleanSupplier ungated) {
         return new Told(
                 VirtualAddresses.permitted(),
+                ungated.getAsBoolean(),
                 HostInterfaces.read().stream()
                         .map(
                                 i ->
@@ -120,7 +142,34 @@ public record AddressChecks(NodeName self, PeerServer server, PeerClient client)
                         notPermitted.add(node);
                     }
                 });
-        return new Findings(review.lacks(), review.elsewhere(), notPermitted, notAsked);
+        return new Findings(
+                review.lacks(),
+                review.elsewhere(),
+                notPermitted,
+                notAsked,
+                wholeSeconds(groups, hosts));
+    }
+
+    private static List<WholeSeconds> wholeSeconds(
+            List<GroupConfiguration> groups, Map<NodeName, Optional<Told>> hosts) {
+        List<WholeSeconds> found = new ArrayList<>();
+        for (GroupConfiguration group : groups) {
+            Optional<Duration> lease = AddressArithmetic.longerLease(group.timers());
+            for (NodeName node : withAddresses(List.of(group))) {
+                if (lease.isPresent() && hosts.get(node).filter(Told::ungated).isPresent()) {
+                    found.add(new WholeSeconds(node, group, lease.get()));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static Set<NodeName> withAddresses(List<GroupConfiguration> groups) {
+        return groups.stream()
+                .flatMap(g -> g.instances().stream())
+                .filter(i -> !i.addresses().isEmpty())
+                .flatMap(i -> nodes(i).stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private static Set<NodeName> nodes(InstanceConfiguration instance) {
@@ -130,12 +179,7 @@ public record AddressChecks(NodeName self, PeerServer server, PeerClient client)
     }
 
     private Map<NodeName, Optional<Told>> ask(List<GroupConfiguration> groups) {
-        Set<NodeName> nodes =
-                groups.stream()
-                        .flatMap(g -> g.instances().stream())
-                        .filter(i -> !i.addresses().isEmpty())
-                        .flatMap(i -> nodes(i).stream())
-                        .collect(Collectors.toSet());
+        Set<NodeName> nodes = withAddresses(groups);
         Map<NodeName, CompletionStage<Told>> asked = new HashMap<>();
         for (NodeName node : nodes) {
             if (!node.equals(self)) {
@@ -144,7 +188,7 @@ public record AddressChecks(NodeName self, PeerServer server, PeerClient client)
         }
         Map<NodeName, Optional<Told>> told = new HashMap<>();
         if (nodes.contains(self)) {
-            told.put(self, Optional.of(told()));
+            told.put(self, Optional.of(told(ungated)));
         }
         asked.forEach(
                 (node, answer) ->

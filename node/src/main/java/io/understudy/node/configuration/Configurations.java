@@ -21,6 +21,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.text.Messages;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.time.DurationText;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.PairingView;
 import io.understudy.node.address.AddressChecks;
@@ -328,7 +329,19 @@ public final class Configurations {
         found.elsewhere().forEach(e -> notices.add(notice(e)));
         found.notPermitted().forEach(n -> notices.add(notice("ADDRESSES_NOT_PERMITTED", n)));
         found.notAsked().forEach(n -> notices.add(notice("ADDRESSES_NOT_CHECKED", n)));
+        found.wholeSeconds().stream()
+                .filter(w -> !found.notPermitted().contains(w.node()))
+                .forEach(w -> notices.add(notice(w)));
         return notices;
+    }
+
+    private static Sentence notice(AddressChecks.WholeSeconds host) {
+        return notice(
+                "ADDRESSES_WHOLE_SECONDS",
+                Map.of(
+                        "node", host.node().value(),
+                        "group", host.group().name(),
+                        "lease", DurationText.format(host.lease())));
     }
 
     private static Sentence notice(AddressReview.Elsewhere address) {

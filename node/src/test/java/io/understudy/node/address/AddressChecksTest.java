@@ -92,25 +92,43 @@ class AddressChecksTest {
         open.push(server);
         client = new PeerClient(node, secret, "");
         open.push(client);
-        AddressChecks checks = new AddressChecks(name, server, client);
+        AddressChecks checks = new AddressChecks(name, server, client, () -> name.equals(BETA));
         server.start();
         return checks;
     }
 
     private AddressChecks.Findings check(String address) {
+        return check(address, "fast");
+    }
+
+    private AddressChecks.Findings check(String address, String timers) {
         List<GroupConfiguration> groups =
                 YamlDocument.groups(
                                 """
                                 group: campus
                                 nodes: [alpha, beta]
+                                timers: %s
                                 instances:
                                   - { name: nms, addresses: ["%s"] }
                                 """
-                                        .formatted(address),
+                                        .formatted(timers, address),
                                 Surroundings.unknown())
                         .value()
                         .orElseThrow();
         return alpha.check(groups, List.of());
+    }
+
+    @Test
+    void aShortLeaseIsTakenAndTheNodeWithoutTheGateIsNamedWithALongerOne() {
+        AddressChecks.Findings found =
+                check("127.62.9.100/8", "{ lease: 1200ms, renew-every: 250ms }");
+        assertEquals(List.of(), found.lacks());
+        assertEquals(
+                List.of("beta 2"),
+                found.wholeSeconds().stream()
+                        .map(w -> w.node().value() + " " + w.lease().toSeconds())
+                        .toList());
+        assertEquals(List.of(), check("127.62.9.100/8", "classic").wholeSeconds());
     }
 
     @Test
