@@ -3,6 +3,7 @@ package io.understudy.host.guard;
 import io.understudy.core.config.VirtualAddress;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.port.HostPorts;
+import io.understudy.host.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -28,6 +29,8 @@ final class GuardMain {
         Registry registry = new Registry(Path.of(arguments[0]));
         try (Guard guard =
                 new Guard(System::nanoTime, registry, HostPorts.open("test", System::nanoTime))) {
+            // The sentinel waits for the app server to end.
+            guard.jvmStarted(ProcessId.of(ProcessHandle.current().pid()).orElseThrow());
             System.out.println("gate=" + guard.heardOnTheWire().gate());
             guard.noted(
                     () -> {
