@@ -231,7 +231,13 @@ public final class NodeApi {
 
     /** Returns how many events of a code the log has by now. */
     public long told(String code) throws IOException {
-        return Pattern.compile("\"code\" *: *\"" + code + '"').matcher(events()).results().count();
+        String path = "/api/v1/events?limit=1000&code=" + code;
+        Answer answer = send("GET", path, null, Duration.ofSeconds(10));
+        if (answer.status() != 200) {
+            throw new IOException("no events: " + answer);
+        }
+        Pattern told = Pattern.compile("\"code\" *: *\"" + code + '"');
+        return told.matcher(answer.body()).results().count();
     }
 
     /** Returns the events from the first on, as the node prints them. */
