@@ -20,9 +20,9 @@ public final class Member {
 
     private final String name;
     private final Layout layout;
-    private final BuiltDistribution distribution;
     private final Optional<Path> payara;
     private final Place place;
+    private BuiltDistribution distribution;
     private String programs = "";
     private Process launcher;
     private boolean handsOver;
@@ -52,6 +52,11 @@ public final class Member {
     /** From its next start on it finds the programs in {@code directory} before all others. */
     void programs(Path directory) {
         programs = directory + ":";
+    }
+
+    /** From its next start on it is a member of this build. */
+    void install(BuiltDistribution build) {
+        distribution = build;
     }
 
     /** Starts the launcher, which starts the server; returns at once. */
