@@ -4,6 +4,7 @@ import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Place;
 import io.understudy.systemtests.Watchers;
 import java.io.IOException;
+import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,7 +21,8 @@ import java.util.function.Function;
 
 /**
  * Looks on both nodes' hosts every 10 ms whether the addresses that move are there: an address of
- * this host is one that a socket can be bound to.
+ * this host is one that a socket can be bound to, and send from. One that the gate has silenced
+ * stays configured for up to a second, and is of no use to anybody.
  */
 public final class AddressSightings implements AutoCloseable {
 
@@ -75,11 +77,24 @@ public final class AddressSightings implements AutoCloseable {
     public static boolean isHere(String address) {
         try (DatagramSocket socket =
                 new DatagramSocket(new InetSocketAddress(InetAddress.getByName(address), 0))) {
-            return socket.isBound();
+            return !isSilenced(socket);
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         } catch (IOException notHere) {
             return false;
+        }
+    }
+
+    /**
+     * Sends a datagram to the socket itself. Only the packet filter's refusal counts: a host whose
+     * cable is drawn has the address all the same.
+     */
+    private static boolean isSilenced(DatagramSocket socket) {
+        try {
+            socket.send(new DatagramPacket(new byte[1], 1, socket.getLocalSocketAddress()));
+            return false;
+        } catch (IOException refused) {
+            return String.valueOf(refused.getMessage()).contains("Operation not permitted");
         }
     }
 
