@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * An unchanged agent of Debian's resource-agents, and a unit under a FAKE systemctl (there is no
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  */
 @Tag("system")
 @Order(14)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("units")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AgentIT {
 

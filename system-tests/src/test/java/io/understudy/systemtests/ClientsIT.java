@@ -46,6 +46,7 @@ class ClientsIT {
 
     /** Inserts numbers all the time and notes when each was acknowledged. */
     private static final class Client implements AutoCloseable {
+        private final String name;
         private final Way way;
         private final Thread thread = new Thread(this::run, "client");
         private final List<Long> numbers = new ArrayList<>();
@@ -53,7 +54,8 @@ class ClientsIT {
         private volatile boolean stopping;
         private volatile String lastRefusal = "none";
 
-        Client(Way way) {
+        Client(String name, Way way) {
+            this.name = name;
             this.way = way;
             thread.setDaemon(true);
             thread.start();
@@ -89,7 +91,7 @@ class ClientsIT {
         void awaitMore(int more) {
             int before = count();
             Await.until(
-                    "the client's writes go on",
+                    "the writes by " + name + " go on",
                     LIMIT,
                     () -> lastRefusal,
                     () -> count() >= before + more);
@@ -117,14 +119,6 @@ class ClientsIT {
             }
             assertTrue(!thread.isAlive(), "the client does not end");
         }
-    }
-
-    @Test
-    void libpqWithBothHostsFollows(Cluster cluster) throws Exception {
-        Assumptions.assumeTrue(
-                new ProcessBuilder("/bin/sh", "-c", "command -v psql").start().waitFor() == 0,
-                "no psql (Debian: postgresql-client)");
-        follows(cluster, "libpq", new Psql(cluster.layout()));
     }
 
     /** A new connection for each number: it is the finding of the node that is tested. */
@@ -168,8 +162,12 @@ class ClientsIT {
         }
     }
 
+    /** Both at once: each kill costs the start of a node. */
     @Test
-    void jdbcThroughHaproxyFollows(Cluster cluster) throws Exception {
+    void libpqWithBothHostsAndJdbcThroughHaproxyFollow(Cluster cluster) throws Exception {
+        Assumptions.assumeTrue(
+                new ProcessBuilder("/bin/sh", "-c", "command -v psql").start().waitFor() == 0,
+                "no psql (Debian: postgresql-client)");
         Assumptions.assumeTrue(
                 new ProcessBuilder("/bin/sh", "-c", "command -v haproxy").start().waitFor() == 0,
                 "no haproxy (Debian: haproxy)");
@@ -183,7 +181,7 @@ class ClientsIT {
                         .redirectOutput(layout.directory().resolve("haproxy.log").toFile())
                         .start();
         try {
-            follows(cluster, "HAProxy", new Jdbc(layout, door));
+            follow(cluster, new Psql(layout), new Jdbc(layout, door));
         } finally {
             haproxy.destroy();
             assertTrue(haproxy.waitFor(10, TimeUnit.SECONDS), "HAProxy does not end");
@@ -253,34 +251,29 @@ class ClientsIT {
         }
     }
 
-    private static void follows(Cluster cluster, String name, Way way) throws Exception {
+    private static void follow(Cluster cluster, Way direct, Way proxied) throws Exception {
         cluster.bringHome();
         Layout layout = cluster.layout();
         try (Connection owner = IncreasingWriter.open(layout.jdbcUrl(), layout, Layout.ALPHA);
                 Statement create = owner.createStatement()) {
             create.execute("create table if not exists clients (number bigint)");
         }
-        Client client = new Client(way);
-        try (client) {
+        List<Client> clients = new ArrayList<>();
+        try (Client libpq = new Client("libpq", direct);
+                Client jdbc = new Client("HAProxy", proxied)) {
+            clients.addAll(List.of(libpq, jdbc));
             cluster.act("switchover");
-            client.awaitMore(20);
-            Duration planned = client.longestPause();
+            goOn(clients, "the switchover");
             cluster.awaitWhole(Layout.BETA);
             cluster.act("fallback");
             cluster.awaitNormal();
-            client.awaitMore(20);
+            goOn(clients, "the fallback");
             Host.signal("KILL", cluster.server(Layout.ALPHA), cluster.postgres(Layout.ALPHA));
-            client.awaitMore(20);
-            System.out.println(
-                    name
-                            + ": switchover "
-                            + planned.toMillis()
-                            + " ms without an acknowledgement, with kill -9 at most "
-                            + client.longestPause().toMillis()
-                            + " ms");
-            cluster.awaitWhole(Layout.BETA);
+            goOn(clients, "kill -9");
         }
-        Set<Long> lost = new TreeSet<>(client.acknowledged());
+        cluster.awaitWhole(Layout.BETA);
+        Set<Long> lost = new TreeSet<>();
+        clients.forEach(client -> lost.addAll(client.acknowledged()));
         try (Connection owner = IncreasingWriter.open(layout.jdbcUrl(), layout, Layout.ALPHA);
                 Statement query = owner.createStatement();
                 ResultSet rows = query.executeQuery("select number from clients")) {
@@ -290,5 +283,14 @@ class ClientsIT {
         }
         assertEquals(Set.of(), lost, "acknowledged and lost");
         cluster.bringHome();
+    }
+
+    private static void goOn(List<Client> clients, String after) {
+        for (Client client : clients) {
+            client.awaitMore(20);
+            System.out.printf(
+                    "%s: up to %s at most %d ms without an acknowledgement%n",
+                    client.name, after, client.longestPause().toMillis());
+        }
     }
 }

@@ -71,7 +71,9 @@ class DemoIT {
         endsWell();
     }
 
+    /** The demo with logins has the same pair, says the same, and ends the same way. */
     @Test
+    @Tag("slow")
     void thePairIsReadyAndEndsInGoodOrder() throws Exception {
         start("demo", "--headless");
         said("(READY) ");
@@ -81,6 +83,7 @@ class DemoIT {
     @Test
     void nobodyIsRefusedWhenTheActiveNodeIsKilled() throws Exception {
         start("demo", "--aaa", "--headless");
+        said("(READY) ");
         String radius = said("RADIUS (\\S+ \\d+ \\d+ \\S+)\n");
         String[] user = said("USER (\\S+ \\S+)\n").split(" ");
         String password = Files.readString(Path.of(user[1])).strip();

@@ -28,6 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Disks that fill up, become read-only or hang, under writes: one that a service needs, and the one
@@ -35,6 +38,8 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  */
 @Tag("system")
 @Order(13)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("disks")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class VolumeIT {
 

@@ -9,10 +9,12 @@ import io.understudy.web.devices.FakeDevices;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The inventory of devices, and the way to both servers: the console's pages and routes. */
+@Tag("servers")
 class DevicePagesTest {
 
     @TempDir private Path data;

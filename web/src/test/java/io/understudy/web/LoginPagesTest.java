@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins, users and devices of RADIUS: the console's pages and routes before a service. */
+@Tag("servers")
 class LoginPagesTest {
 
     @TempDir private Path data;

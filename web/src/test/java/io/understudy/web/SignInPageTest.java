@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Signing in and looking after accounts, in a real browser over HTTPS. */
+@Tag("servers")
 class SignInPageTest {
 
     private static final String PASSWORD = "four words in a row";

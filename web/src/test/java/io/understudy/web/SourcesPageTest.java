@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Having a directory and a provider say who people are, in a real browser. */
+@Tag("servers")
 class SourcesPageTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
