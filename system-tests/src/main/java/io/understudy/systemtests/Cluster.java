@@ -363,14 +363,17 @@ public final class Cluster implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("PostgreSQL of " + name + " does not run"));
     }
 
+    /** Returns the numbers of all processes of these members. */
+    long[] processesOf(List<String> names) {
+        return names.stream()
+                .flatMap(name -> Host.processesOf(layout.data(name)).keySet().stream())
+                .mapToLong(Long::longValue)
+                .toArray();
+    }
+
     /** Kills every process of these members at once, as if the power of their hosts failed. */
     public void killNodes(List<String> names) {
-        long[] pids =
-                names.stream()
-                        .flatMap(name -> Host.processesOf(layout.data(name)).keySet().stream())
-                        .mapToLong(Long::longValue)
-                        .toArray();
-        Host.signal("KILL", pids);
+        Host.signal("KILL", processesOf(names));
         for (String name : names) {
             if (members.get(name).awaitEnd(STOP_LIMIT).isEmpty()) {
                 throw new AssertionError("the launcher of " + name + " survives");

@@ -5,6 +5,7 @@ import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /** What is done to a cluster that is whole, and how it is mended. */
 public enum Fault {
@@ -37,6 +38,25 @@ public enum Fault {
         Runnable strike(Cluster cluster) {
             String active = cluster.active();
             cluster.killNodes(List.of(active));
+            return () -> cluster.member(active).start();
+        }
+    },
+    /**
+     * Every process of the active node is killed, and the witness with it, whose launcher starts it
+     * again: the other node needs the vote of a voter that has forgotten all.
+     */
+    KILL_ACTIVE_NODE_AND_WITNESS(Outage.Fault.ALL_RESTARTED, Duration.ofSeconds(10), true) {
+        @Override
+        Runnable strike(Cluster cluster) {
+            String active = cluster.active();
+            long[] node = cluster.processesOf(List.of(active));
+            // At once: the other node is not to get the vote of the witness's last life.
+            Host.signal(
+                    "KILL",
+                    LongStream.concat(
+                                    LongStream.of(cluster.server(Layout.WITNESS)),
+                                    LongStream.of(node))
+                            .toArray());
             return () -> cluster.member(active).start();
         }
     },
@@ -85,7 +105,7 @@ public enum Fault {
 
         @Override
         public Duration lasts() {
-            return Duration.ofSeconds(12);
+            return Duration.ofSeconds(6);
         }
     },
     /** The standby's app server and PostgreSQL are killed at once. */
@@ -106,7 +126,7 @@ public enum Fault {
 
         @Override
         public Duration lasts() {
-            return Duration.ofSeconds(12);
+            return Duration.ofSeconds(6);
         }
     };
 

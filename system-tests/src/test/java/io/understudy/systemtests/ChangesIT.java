@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * on the shared cluster, as it leaves a node dead.
  */
 @Tag("system")
-@Order(10)
+@Order(11)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
 class ChangesIT {

@@ -12,9 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** One delay of the reference in real time; all of them are held to in virtual time. */
+/**
+ * One delay of the reference in real time; all of them are held to in virtual time. It comes after
+ * the classes that restart voters, which from here on may have to wait for its long lease.
+ */
 @Tag("slow")
-@Order(9)
+@Order(10)
 @ExtendWith(ClusterExtension.class)
 class ClassicIT {
 

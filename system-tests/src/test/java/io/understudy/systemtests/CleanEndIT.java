@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * clusters of their own come after it: they have the host for themselves.
  */
 @Tag("system")
-@Order(11)
+@Order(12)
 @ExtendWith(ClusterExtension.class)
 class CleanEndIT {
 

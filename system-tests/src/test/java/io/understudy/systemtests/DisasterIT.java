@@ -9,8 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -29,22 +27,10 @@ class DisasterIT {
 
     @Test
     @Order(1)
-    void allKilledAndStartedInAnyOrder(Cluster cluster) {
-        cluster.awaitNormal();
-        try (Load load = cluster.load()) {
-            cluster.killNodes(Layout.MEMBERS);
-            List<String> order = new ArrayList<>(Layout.MEMBERS);
-            long seed = ThreadLocalRandom.current().nextLong();
-            Collections.shuffle(order, new Random(seed));
-            System.out.println("all killed; started again in the order " + order);
-            long began = System.nanoTime();
-            cluster.startAll(order);
-            load.awaitWritesAfter(began, Cluster.SETTLE);
-            System.out.println(
-                    "all killed: no write for " + load.outageSince(began).toMillis() + " ms");
-            load.finish().assertGood();
-        }
-        cluster.bringHome();
+    void allAreKilledAndAnyTwoServeWithoutTheThird(Cluster cluster) {
+        List<String> members = new ArrayList<>(Layout.MEMBERS);
+        Collections.shuffle(members);
+        ColdStart.servesWithout(members.get(0), cluster);
     }
 
     /** As {@code LabIT} does on hosts of their own. */
@@ -65,7 +51,6 @@ class DisasterIT {
             assertFalse(seen.promotable(), seen::toString);
             assertTrue(seen.promotableReasons().contains("NO_MAJORITY"), seen::toString);
 
-            // With two voters lost at once the lease store is lost too; the three form it anew.
             cluster.startAll(List.of(Layout.WITNESS, Layout.ALPHA));
             load.awaitWritesAfter(killed, Cluster.SETTLE);
             load.finish().assertGood();

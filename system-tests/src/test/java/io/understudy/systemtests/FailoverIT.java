@@ -87,14 +87,26 @@ class FailoverIT {
         Outages.hold(Fault.HANG_ACTIVE, cluster);
         ClusterView.Instance after = cluster.instance(Layout.BETA).orElseThrow();
         cluster.awaitWhole(Layout.BETA);
-        // The lease was written by nobody else since: same tenure, same holder.
+        // Nobody else has had the votes since: same tenure, same holder.
         ClusterView.Instance later = cluster.instance(Layout.BETA).orElseThrow();
         assertEquals(Layout.BETA, later.holder());
         assertEquals(after.epoch(), later.epoch());
     }
 
+    /** It leaves the instance at the other node, for the next test to bring home. */
     @Test
     @Order(6)
+    void theOtherServesThoughTheWitnessRestartsDuringTheFailover(Cluster cluster) {
+        cluster.bringHome();
+        long before = cluster.instance(Layout.ALPHA).orElseThrow().epoch();
+        Outages.hold(Fault.KILL_ACTIVE_NODE_AND_WITNESS, cluster);
+        cluster.awaitWhole(Layout.BETA);
+        long after = cluster.instance(Layout.BETA).orElseThrow().epoch();
+        assertTrue(after > before, "the epoch rises from " + before + ", and is " + after);
+    }
+
+    @Test
+    @Order(7)
     void fallbackBringsItHome(Cluster cluster) {
         if (cluster.active().equals(Layout.ALPHA)) {
             cluster.act("switchover");
@@ -105,7 +117,7 @@ class FailoverIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void bothNodesTellWhatTheLastMoveTook(Cluster cluster) {
         for (String node : List.of(Layout.ALPHA, Layout.BETA)) {
             MoveView move =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.OperationView;
 import java.io.IOException;
@@ -67,7 +68,7 @@ class ModesIT {
                     () ->
                             cluster.instance(Layout.ALPHA)
                                     .map(ClusterView.Instance::leaseLeftMillis)
-                                    .filter(left -> left > 2_500)
+                                    .filter(left -> left > Timers.FAST.lease().toMillis())
                                     .isPresent());
             for (String node : Layout.NODES) {
                 assertEquals("4s", cue.timer(node, "lease").orElseThrow(), node);
@@ -207,7 +208,7 @@ class ModesIT {
             long began = System.nanoTime();
             Host.signal("KILL", cluster.server(Layout.BETA), cluster.postgres(Layout.BETA));
             Await.until("the copy is away", LIMIT, cluster::describe, () -> inSync(cluster) == 1);
-            // In sync it is before it votes again, and two voters of two may not lose one.
+            // Without its vote the loss of alpha would leave no majority.
             Await.until(
                     "the copy follows again, and beta votes",
                     LIMIT,

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -72,6 +74,32 @@ class OperatorIT {
         }
         alpha.start();
         cluster.bringHome();
+    }
+
+    /** Scripts of version 0.1 have these commands. */
+    @Test
+    @Order(4)
+    void standInAndStoreResetSayThatNothingIsToBeDone(Cluster cluster) throws IOException {
+        cluster.awaitNormal();
+        long epoch = cluster.instance(Layout.ALPHA).orElseThrow().epoch();
+        Layout layout = cluster.layout();
+        for (List<String> words :
+                List.of(
+                        List.of("stand-in", "--config", layout.nodeFile(Layout.BETA).toString()),
+                        List.of(
+                                "store",
+                                "reset",
+                                "--yes",
+                                "--url",
+                                layout.url(Layout.BETA),
+                                "--token-file",
+                                layout.token(Layout.BETA).toString()))) {
+            Command command = Command.run(cluster.distribution(), LIMIT, words);
+            assertEquals(0, command.status(), command::output);
+            assertTrue(command.output().contains("Nothing needs to be"), command::output);
+        }
+        cluster.awaitNormal();
+        assertEquals(epoch, cluster.instance(Layout.ALPHA).orElseThrow().epoch());
     }
 
     /** Only needed where the test before did not leave it so. */

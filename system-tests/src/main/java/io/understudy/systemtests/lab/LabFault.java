@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.core.timing.Timers;
 import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Host;
@@ -38,7 +39,7 @@ public enum LabFault {
         }
     },
     /** Every process of the active host is killed at once; its network lives on. */
-    KILL_HOST(3500, Move.MUST) {
+    KILL_HOST(byTheLease(), Move.MUST) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.killAll(active);
@@ -46,7 +47,7 @@ public enum LabFault {
         }
     },
     /** Everything on the active host is killed at once, with its cables drawn. */
-    POWER_LOSS(3500, Move.MUST) {
+    POWER_LOSS(byTheLease(), Move.MUST) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.cutPower(active);
@@ -54,7 +55,7 @@ public enum LabFault {
         }
     },
     /** The active node's app server stands still, then goes on. */
-    STOP_SERVER(3500, Move.MUST, 10, 30) {
+    STOP_SERVER(byTheLease(), Move.MUST, 10, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             long server = lab.cluster().server(active);
@@ -63,7 +64,7 @@ public enum LabFault {
         }
     },
     /** Every process of the active host stands still, then goes on. */
-    FREEZE_HOST(3500, Move.MUST, 10, 30) {
+    FREEZE_HOST(byTheLease(), Move.MUST, 10, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.freeze(active);
@@ -71,7 +72,7 @@ public enum LabFault {
         }
     },
     /** All cables of the active host are drawn, and put back. */
-    CUT_LINK(3500, Move.MUST, 10, 30) {
+    CUT_LINK(byTheLease(), Move.MUST, 10, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.unplug(active);
@@ -79,7 +80,7 @@ public enum LabFault {
         }
     },
     /** The two nodes do not reach each other; witness and clients reach both. */
-    CUT_BETWEEN(3500, Move.MAY, 10, 30) {
+    CUT_BETWEEN(1500, Move.NEVER, 6, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.separateNodes();
@@ -87,7 +88,7 @@ public enum LabFault {
         }
     },
     /** The active host's cable to all others is drawn; its direct link to the standby stays. */
-    CUT_MAIN(3500, Move.MUST, 10, 30) {
+    CUT_MAIN(byTheLease(), Move.MUST, 6, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.unplugMain(active);
@@ -95,7 +96,7 @@ public enum LabFault {
         }
     },
     /** The two nodes reach each other by the direct link only; others reach both. */
-    CUT_MAIN_BETWEEN(3500, Move.MAY, 10, 30) {
+    CUT_MAIN_BETWEEN(1500, Move.NEVER, 10, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.separateMain();
@@ -103,7 +104,7 @@ public enum LabFault {
         }
     },
     /** The active host receives, and what it sends is lost. */
-    MUTE(3500, Move.MUST, 8, 30) {
+    MUTE(byTheLease(), Move.MUST, 8, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.mute(active);
@@ -111,7 +112,7 @@ public enum LabFault {
         }
     },
     /** The active host sends, and receives nothing. */
-    DEAFEN(3500, Move.MUST, 8, 30) {
+    DEAFEN(byTheLease(), Move.MUST, 8, 30) {
         @Override
         Runnable strike(Lab lab, String active) {
             lab.deafen(active);
@@ -180,8 +181,6 @@ public enum LabFault {
     public enum Move {
         /** It is. */
         MUST,
-        /** Once at most. */
-        MAY,
         /** It stays. */
         NEVER
     }
@@ -210,6 +209,11 @@ public enum LabFault {
      * @return ends the cause
      */
     abstract Runnable strike(Lab lab, String active);
+
+    /** Returns the aim where nothing but the end of the lease lets the other node serve. */
+    private static long byTheLease() {
+        return Timers.FAST.lease().plusMillis(500).toMillis();
+    }
 
     private static long service(Cluster cluster, String node) {
         return Await.value(

@@ -133,7 +133,6 @@ public record LabTrial(
         boolean right =
                 switch (fault.move()) {
                     case MUST -> moves == 1;
-                    case MAY -> moves <= 1;
                     case NEVER -> moves == 0;
                 };
         if (!right) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.timing.Outage;
+import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
@@ -242,8 +244,8 @@ class LabIT {
             assertEquals(active, cluster.active());
 
             lab.cutPower(active);
-            // Longer than any lease, and than its challenger waits.
-            Await.pass(Duration.ofSeconds(6));
+            // Longer than any failover takes.
+            Await.pass(Outage.of(Outage.Fault.HOST_LOST, Timers.FAST).worstTotal());
             long later = System.nanoTime();
             Await.pass(Duration.ofSeconds(2));
             assertEquals(0, prober.answersSince(later));
