@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -28,9 +30,16 @@ final class Ethernet implements Wire, AutoCloseable {
     private static final int TRY_AGAIN = 11;
     private static final int INTERRUPTED = 4;
 
+    /** To look an interface up reads all addresses of the host: once for hundreds at a time. */
+    private static final long KNOWN_NANOS = 100_000_000L;
+
+    private final Map<String, Sender> senders = new HashMap<>();
     private final Sockets sockets;
     private final int sending;
     private volatile boolean closed;
+
+    /** An interface as it was at a moment; without a hardware address {@code mac} is null. */
+    private record Sender(int index, byte[] mac, long at) {}
 
     /**
      * Opens the sockets and listens.
@@ -69,33 +78,48 @@ final class Ethernet implements Wire, AutoCloseable {
 
     @Override
     public void announce(VirtualAddress address) throws IOException {
-        NetworkInterface device = NetworkInterface.getByName(address.device());
-        byte[] mac = device == null ? null : device.getHardwareAddress();
+        Sender device = sender(address.device());
+        byte[] mac = device.mac();
         if (mac == null || mac.length != MAC_BYTES) {
             // Loopback and tunnels: nobody to tell.
             return;
         }
         byte[] bytes = address.address().bytes();
         if (address.address().isV6()) {
-            send(device.getIndex(), Frames.advertisement(mac, bytes));
+            send(device.index(), Frames.advertisement(mac, bytes));
         } else {
-            send(device.getIndex(), Frames.arpRequest(mac, bytes));
-            send(device.getIndex(), Frames.arpAnswer(mac, bytes));
+            send(device.index(), Frames.arpRequest(mac, bytes));
+            send(device.index(), Frames.arpAnswer(mac, bytes));
         }
     }
 
     @Override
     public void probe(VirtualAddress address) throws IOException {
-        NetworkInterface device = NetworkInterface.getByName(address.device());
-        byte[] mac = device == null ? null : device.getHardwareAddress();
+        Sender device = sender(address.device());
+        byte[] mac = device.mac();
         if (mac != null && mac.length == MAC_BYTES) {
             byte[] bytes = address.address().bytes();
             send(
-                    device.getIndex(),
+                    device.index(),
                     address.address().isV6()
                             ? Frames.solicitation(mac, bytes)
                             : Frames.arpProbe(mac, bytes));
         }
+    }
+
+    private Sender sender(String name) throws IOException {
+        long now = System.nanoTime();
+        Sender known = senders.get(name);
+        if (known != null && known.mac() != null && now - known.at() < KNOWN_NANOS) {
+            return known;
+        }
+        NetworkInterface device = NetworkInterface.getByName(name);
+        Sender found =
+                device == null
+                        ? new Sender(0, null, now)
+                        : new Sender(device.getIndex(), device.getHardwareAddress(), now);
+        senders.put(name, found);
+        return found;
     }
 
     /** A protocol on all interfaces (packet(7), struct sockaddr_ll). */

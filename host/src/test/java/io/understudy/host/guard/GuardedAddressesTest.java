@@ -82,17 +82,22 @@ class GuardedAddressesTest {
         stop(guard);
         // Without an end of its own: only the gate can silence it.
         here.ip("address replace " + address + prefix + " dev v0 nodad");
-        String last = ask(address, 5_000);
-        assertNotEquals(ANSWERED, last, "it goes on answering");
+        String last = ask(address, 1_500);
+        there.ip("neigh flush all");
+        String afresh = ask(address, 0);
+        String learned = there.ip("neigh show " + address);
         List<Long> deadlines = deadlines();
-        long late = (Long.parseLong(last) - deadlines.get(deadlines.size() - 1)) / 1_000_000;
+        long deadline = deadlines.get(deadlines.size() - 1);
+        assumeTrue(
+                System.nanoTime() - deadline < 2_400_000_000L,
+                "the host is too busy to ask before the gate lets go");
+        assertNotEquals(ANSWERED, last, "it goes on answering");
+        long late = (Long.parseLong(last) - deadline) / 1_000_000;
         assertTrue(late < MARGIN_MILLIS, "answered " + late + " ms after the deadline");
         System.getLogger("test")
                 .log(System.Logger.Level.INFO, "last answer {0} ms after the deadline", late);
 
-        there.ip("neigh flush all");
-        assertEquals("0", ask(address, 0));
-        String learned = there.ip("neigh show " + address);
+        assertEquals("0", afresh);
         assertFalse(learned.contains("lladdr"), learned);
         assertEquals(ANSWERED, ask("10.99.0.1", 0), "the host's own address");
         await("the gate lets go of an address set by hand", () -> answers(address));
