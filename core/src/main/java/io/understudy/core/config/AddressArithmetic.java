@@ -1,8 +1,11 @@
 package io.understudy.core.config;
 
+import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The lease that a host without the gate needs for addresses. The kernel counts an address's
@@ -17,9 +20,6 @@ public final class AddressArithmetic {
     /** How long a renewed lease takes at most to be known to what renews the address. */
     private static final Duration ON_ITS_WAY = Duration.ofMillis(50);
 
-    /** The deadline is before the end of a lease by this and a sixth of the lease. */
-    private static final Duration TO_KILL = Duration.ofMillis(100);
-
     private AddressArithmetic() {}
 
     /**
@@ -28,9 +28,14 @@ public final class AddressArithmetic {
      */
     public static Optional<Duration> longerLease(Timers timers) {
         Duration ahead = LIFETIME.plus(timers.renewEvery()).plus(ON_ITS_WAY);
-        long least = ahead.plus(TO_KILL).toMillis() * 6 / 5;
-        return timers.lease().toMillis() >= least
-                ? Optional.empty()
-                : Optional.of(Duration.ofSeconds((least + 999) / 1000));
+        if (timers.right().compareTo(ahead) >= 0) {
+            return Optional.empty();
+        }
+        return Stream.iterate(LIFETIME, lease -> lease.plus(LIFETIME))
+                .filter(
+                        lease ->
+                                timers.with(Map.of(Timer.LEASE, lease)).right().compareTo(ahead)
+                                        >= 0)
+                .findFirst();
     }
 }
