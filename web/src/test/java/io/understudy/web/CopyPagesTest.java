@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.batch.control.CopyRequest;
+import io.understudy.core.time.DurationText;
+import io.understudy.core.timing.Outage;
+import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
+import java.time.Duration;
+import java.util.Map;
 import io.understudy.core.view.ClusterView;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.web.browser.Browser;
@@ -134,20 +139,27 @@ class CopyPagesTest {
         browser.look(name);
     }
 
+    /** The page rounds to tenths of a second, and from ten seconds on to whole ones. */
+    private void showsOutageOf(Timers timers) throws Exception {
+        long millis = Outage.of(Outage.Fault.HOST_LOST, timers).expectedTotal().toMillis();
+        String shown = "document.querySelector('[data-fault=HOST_LOST] strong')?.innerText";
+        int rounding = millis < 10_000 ? 56 : 506;
+        browser.until("Math.abs(parseFloat(" + shown + ") * 1000 - " + millis + ") < " + rounding);
+    }
+
     @Test
     void timersTellTheirOutageWhileOneTypes() throws Exception {
         visit("timers.html");
-        String powerLoss = "[data-fault=HOST_LOST] strong";
-        assertEquals("2.7 s", text(powerLoss));
+        showsOutageOf(Timers.FAST);
         fits("timers");
 
         enter("lease", "４s");
-        browser.until("document.querySelector('" + powerLoss + "').innerText === '5.2 s'");
+        showsOutageOf(Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofSeconds(4))));
         browser.look("timers-changed");
 
-        enter("lease", "6s");
+        enter("lease-margin", "2100ms");
         browser.until("document.querySelector('#lease-margin[aria-invalid]')");
-        assertTrue(text("#lease-margin-says").contains("At least 300ms"));
+        assertTrue(text("#lease-margin-says").contains("At most 2s"));
         assertTrue(
                 browser.value("document.querySelector('[data-what=apply]').disabled").asBoolean());
         enter("probe-limit", "5");
@@ -155,8 +167,8 @@ class CopyPagesTest {
         browser.look("timers-problem");
 
         browser.click("[data-what=classic]");
-        browser.until("document.querySelector('" + powerLoss + "').innerText === '60 s'");
-        assertEquals("40s", browser.value("document.getElementById('lease').value").asText());
+        showsOutageOf(Timers.CLASSIC);
+        assertEquals(DurationText.format(Timers.CLASSIC.lease()), browser.value("document.getElementById('lease').value").asText());
         browser.click("[data-what=apply]");
         browser.until("document.getElementById('ask').open");
         browser.look("timers-apply");

@@ -53,7 +53,11 @@ public final class Admission {
      * @param refusals sentences of members that refuse this one, by member
      * @param earlier members that still run version 0.1, whose leases are not this version's
      */
-    public record Verdict(List<NodeName> takenBy, int accepted, Map<NodeName, String> refusals, List<NodeName> earlier) {
+    public record Verdict(
+            List<NodeName> takenBy,
+            int accepted,
+            Map<NodeName, String> refusals,
+            List<NodeName> earlier) {
 
         /** Copies the collections. */
         public Verdict {
@@ -157,7 +161,10 @@ public final class Admission {
                             accepted.incrementAndGet();
                         }
                     } catch (CompletionException e) {
-                        refusal(e).ifPresentOrElse(sentence -> refusals.put(peer, sentence), () -> silent.add(peer));
+                        refusal(e)
+                                .ifPresentOrElse(
+                                        sentence -> refusals.put(peer, sentence),
+                                        () -> silent.add(peer));
                     }
                 });
         return new Verdict(takenBy, accepted.get(), refusals, earlier(node, silent));
@@ -171,7 +178,9 @@ public final class Admission {
                 looks.put(
                         member.name(),
                         CompletableFuture.supplyAsync(
-                                () -> EarlierMember.answers(member.address(), node.peerPort(), LIMIT),
+                                () ->
+                                        EarlierMember.answers(
+                                                member.address(), node.peerPort(), LIMIT),
                                 look -> new Thread(look, "understudy-admission").start()));
             }
         }

@@ -36,7 +36,8 @@ class EarlierMemberTest {
         old.setExecutor(threads);
         old.start();
         try {
-            assertTrue(EarlierMember.answers(beta.address(), beta.peerPort(), Duration.ofSeconds(30)));
+            assertTrue(
+                    EarlierMember.answers(beta.address(), beta.peerPort(), Duration.ofSeconds(30)));
             Admission.Verdict verdict = Admission.ask(nodes.node(ALPHA), SECRET, "0.3.0");
             assertEquals(List.of(BETA), verdict.earlier());
             assertFalse(verdict.isGood());

@@ -20,7 +20,8 @@ class UpgradeAdviceTest {
     })
     void stepByStepIsNotAdvisedForTheFirstVersion(String alpha, String beta, String advice) {
         String sentence =
-                new Refused(BETA, Contradiction.MEMBER_VERSION_REFUSED, beta, alpha).sentence(ALPHA);
+                new Refused(BETA, Contradiction.MEMBER_VERSION_REFUSED, beta, alpha)
+                        .sentence(ALPHA);
         assertTrue(sentence.endsWith(advice), sentence);
     }
 }

@@ -13,12 +13,7 @@ import java.util.Set;
 public final class EarlierLines {
 
     private static final Set<String> TYPES =
-            Set.of(
-                    "LeaseWritten",
-                    "LeaseUnknown",
-                    "PeerLetGo",
-                    "WriteLease",
-                    "LeadHere");
+            Set.of("LeaseWritten", "LeaseUnknown", "PeerLetGo", "WriteLease", "LeadHere");
 
     /** Events that both versions have, with the field that only 0.1 wrote. */
     private static final Map<String, String> FIELDS =

@@ -64,7 +64,8 @@ class DecisionRecorderTest {
 
     private void watch(DecisionRecorder recorder, int times) {
         for (int i = 0; i < times; i++) {
-            Lease lease = new Lease(Optional.of(NodeName.of("alpha")), new Epoch(2), Timers.FAST.lease());
+            Lease lease =
+                    new Lease(Optional.of(NodeName.of("alpha")), new Epoch(2), Timers.FAST.lease());
             decide(recorder, new Event.LeaseRead(Optional.of(lease)));
         }
     }
@@ -114,7 +115,7 @@ class DecisionRecorderTest {
             for (int i = 0; i < 40_000; i++) {
                 decide(
                         recorder,
-                        new Event.PeerContact(i % 2 == 0 ? Contact.HEARD : Contact.SILENT, now));
+                        new Event.PeerContact(i % 2 == 0 ? Contact.HEARD : Contact.SILENT));
             }
             long bytes = 0;
             for (Path file : recorder.files()) {

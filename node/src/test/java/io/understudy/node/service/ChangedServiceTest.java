@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -185,7 +184,7 @@ class ChangedServiceTest {
     void aRaisedStopLimitHoldsForWhatRuns() throws Exception {
         // Its last second is longer than the first limit.
         ServiceConfiguration slow = service("slow", "up", "sleep 1; echo done >> JOURNAL; exit 0");
-        start(Timers.FAST.with(Map.of(Timer.STOP_LIMIT, SHORT), OptionalDouble.empty()), slow);
+        start(Timers.FAST.with(Map.of(Timer.STOP_LIMIT, SHORT)), slow);
         runner.configure(instance(slow), Timers.FAST);
         runner.stopAll(StopMode.ORDERLY).toCompletableFuture().get(15, TimeUnit.SECONDS);
         assertEquals(List.of("up", "done"), journal());

@@ -34,8 +34,7 @@ class UnusedCodeTest {
     private static final String OURS = "io.understudy.";
 
     /** Replaced as a whole before long. */
-    private static final List<String> PASSED_OVER =
-            List.of("io.understudy.core.config.");
+    private static final List<String> PASSED_OVER = List.of("io.understudy.core.config.");
 
     /** Tables that pages under docs/ are compared with. */
     private static final Set<String> DOCUMENTED =
