@@ -33,17 +33,27 @@ final class TimersKeys {
     static Timers timers(Keys<Timers> keys) {
         Map<Timer, Duration> durations = new EnumMap<>(Timer.class);
         for (Timer timer : Timer.values()) {
-            if (timer.ofGroup()) {
-                Kind<Duration> kind = Kind.duration(timer.least(), timer.most());
+            Kind<Duration> kind = Kind.duration(timer.least(), timer.most());
+            String classic = "classic: " + DurationText.format(timer.in(Timers.CLASSIC));
+            if (timer == Timer.LEASE) {
+                String usual = DurationText.format(Timers.FAST.lease());
+                keys.maybe(timer.key(), kind, TimersKeys::unusualLease)
+                        .says("`" + usual + "`, or the least that fits the other timers", classic)
+                        .ifPresent(lease -> durations.put(timer, lease));
+            } else if (timer.ofGroup()) {
                 durations.put(
                         timer,
                         keys.rare(timer.key(), kind, timer.in(Timers.FAST), timer::in)
-                                .says("classic: " + DurationText.format(timer.in(Timers.CLASSIC))));
+                                .says(classic));
             }
         }
         keys.maybe(Timer.CHALLENGE_FACTOR, Kind.DECIMAL, timers -> Optional.empty())
                 .says("has no effect: another node may serve when `lease` is over");
-        return Timers.FAST.with(durations);
+        return Timers.of(durations);
+    }
+
+    private static Optional<Duration> unusualLease(Timers timers) {
+        return Optional.of(timers.lease()).filter(lease -> !lease.equals(timers.usualLease()));
     }
 
     private static Optional<Timers> read(Section group, String key) {

@@ -28,7 +28,7 @@ public record TimerTrial(List<Finding> findings, List<Outage> outages) {
      * Tries values.
      *
      * @param written by the keys of {@link Timer#keys()}, as in a group file; what is not there is
-     *     that of the fast profile
+     *     as {@link Timers#of} says
      */
     public static TimerTrial of(Map<String, String> written) {
         List<Finding> unreadable = new ArrayList<>();
@@ -49,7 +49,7 @@ public record TimerTrial(List<Finding> findings, List<Outage> outages) {
         if (!unreadable.isEmpty()) {
             return new TimerTrial(unreadable, List.of());
         }
-        Timers timers = Timers.FAST.with(durations);
+        Timers timers = Timers.of(durations);
         List<Finding> findings = TimerArithmetic.check(timers);
         return findings.isEmpty()
                 ? new TimerTrial(

@@ -3,7 +3,9 @@ package io.understudy.core.timing;
 import io.understudy.core.lease.Leases;
 import io.understudy.core.time.DurationText;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -96,6 +98,34 @@ public record Timers(
                     Duration.ofMinutes(30),
                     Duration.ofSeconds(120),
                     Duration.ofSeconds(537));
+
+    /**
+     * Returns the timers of a group that writes single values: the rest is that of the fast
+     * profile, and a lease that is not written is the {@link #usualLease}.
+     */
+    public static Timers of(Map<Timer, Duration> written) {
+        Timers timers = FAST.with(written);
+        return written.containsKey(Timer.LEASE)
+                ? timers
+                : timers.with(Map.of(Timer.LEASE, timers.usualLease()));
+    }
+
+    /**
+     * Returns the lease that is meant where none is written: that of the fast profile or, if the
+     * other timers need more, the least that fits them. It is never longer than a lease may be, so
+     * that a refusal names a timer that was written.
+     */
+    public Duration usualLease() {
+        Duration renewals = renewEvery.multipliedBy(TimerArithmetic.RENEWALS_PER_LEASE);
+        Duration needed =
+                Collections.max(
+                        List.of(
+                                FAST.lease,
+                                renewals.plus(leaseMargin),
+                                leaseMargin.multipliedBy(2),
+                                relaxAfter));
+        return Collections.min(List.of(needed, Timer.LEASE.most()));
+    }
 
     /** Returns these timers with {@code changes}. */
     public Timers with(Map<Timer, Duration> changes) {
