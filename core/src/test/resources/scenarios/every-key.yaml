@@ -3,7 +3,7 @@
   description: Every key
   nodes: [alpha, beta]
   assignment: balanced
-  timers: { lease: 3s, renew-every: 200ms, challenge-factor: 1.4 }
+  timers: { lease: 3s, renew-every: 150ms }
   failover: manual
   fallback: automatic
   on-quorum-loss: continue

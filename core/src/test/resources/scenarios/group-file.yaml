@@ -60,9 +60,8 @@ cases:
   - { shows: a timer without a unit, from: "timers: fast", to: "timers: { lease: 3 }", fields: [timers.lease] }
   - { shows: a timer finer than can be honoured, from: "timers: fast", to: "timers: { renew-every: 5ms }", fields: [timers.renew-every] }
   - { shows: a timer that all groups share, from: "timers: fast", to: "timers: { heartbeat-interval: 200ms }", fields: [timers.heartbeat-interval] }
-  - { shows: timers that do not agree, from: "timers: fast", to: "timers: { renew-every: 1s }", fields: [timers.renew-every, timers.challenge-factor] }
+  - { shows: timers that do not agree, from: "timers: fast", to: "timers: { lease: 2s, renew-every: 1s }", fields: [timers.renew-every] }
   - { shows: a factor that is no number, from: "timers: fast", to: "timers: { challenge-factor: x }", fields: [timers.challenge-factor] }
-  - { shows: a factor too small, from: "timers: fast", to: "timers: { challenge-factor: 1 }", fields: [timers.challenge-factor] }
   - { shows: the policy to go on with a database that waits, from: "on-quorum-loss: stop", to: "on-quorum-loss: continue", fields: [on-quorum-loss] }
   - { shows: an unknown policy, from: "on-quorum-loss: stop", to: "on-quorum-loss: ask", fields: [on-quorum-loss] }
   - { shows: an unknown mode, from: "fallback: manual", to: "fallback: never", fields: [fallback] }

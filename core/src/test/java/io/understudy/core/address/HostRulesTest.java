@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -156,7 +155,7 @@ class HostRulesTest {
                 AddressArithmetic.leastLease(Timers.CLASSIC).compareTo(Timers.CLASSIC.lease()) < 0);
         Timers slow =
                 Timers.FAST.with(
-                        Map.of(Timer.RENEW_EVERY, Duration.ofSeconds(1)), OptionalDouble.empty());
+                        Map.of(Timer.RENEW_EVERY, Duration.ofSeconds(1)));
         assertEquals(Duration.ofMillis(2050), AddressArithmetic.leastLease(slow));
     }
 }

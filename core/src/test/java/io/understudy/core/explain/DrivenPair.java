@@ -2,7 +2,8 @@ package io.understudy.core.explain;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -79,14 +80,11 @@ final class DrivenPair {
     /** Has watched {@code holder} renew for a while, the ledger saying {@code entry}. */
     DrivenPair watching(NodeName holder, LedgerEntry entry) {
         after(0, new Event.Start());
-        after(1, new Event.PeerContact(Contact.HEARD, now));
+        after(1, new Event.PeerContact(Contact.HEARD));
         for (long i = 0; i < 16; i++) {
             Optional<NodeName> by = Optional.ofNullable(holder);
-            after(
-                    230,
-                    new Event.LeaseRead(
-                            Optional.of(
-                                    new LeaseRecord(by, new Epoch(2), holder == null ? 9 : i))));
+Duration left = holder == null ? Duration.ZERO : Timers.FAST.lease();
+after(230, new Event.LeaseRead(Optional.of(new Lease(by, new Epoch(2), left))));
             after(10, new Event.LedgerRead(Optional.of(entry)));
             after(10, new Event.Wake(false));
         }
@@ -94,14 +92,20 @@ final class DrivenPair {
     }
 
     DrivenPair contact(Contact contact) {
-        return after(5, new Event.PeerContact(contact, now));
+        after(5, new Event.PeerContact(contact));
+if (contact == Contact.GONE && situation.phase() == Phase.STANDBY) {
+// A proof of death frees the votes.
+Lease was = situation.lease();
+after(1, new Event.LeaseRead(Optional.of(new Lease(was.holder(), was.epoch(), Duration.ZERO))));
+}
+return this;
     }
 
     /** Nobody holds the lease: takes it and serves. */
     DrivenPair serving(LedgerEntry entry) {
         after(0, new Event.Start());
-        after(1, new Event.PeerContact(Contact.SILENT, now));
-        LeaseRecord free = new LeaseRecord(Optional.empty(), new Epoch(2), 9);
+        after(1, new Event.PeerContact(Contact.SILENT));
+        Lease free = new Lease(Optional.empty(), new Epoch(2), Duration.ZERO);
         for (int i = 0; i < 60 && situation.phase() == Phase.STANDBY; i++) {
             pending.clear();
             after(200, new Event.LeaseRead(Optional.of(free)));
@@ -122,10 +126,10 @@ final class DrivenPair {
         Effect effect = pending.poll();
         if (effect == null) {
             after(50, new Event.Wake(false));
-        } else if (effect instanceof Effect.WriteLease) {
-            after(1, new Event.LeaseWritten(true));
+        } else if (effect instanceof Effect.HoldLease) {
+            after(1, new Event.LeaseAnswered(LeaseOutcome.GIVEN));
         } else if (effect instanceof Effect.ReadLease) {
-            after(1, new Event.LeaseRead(situation.record()));
+            after(1, new Event.LeaseRead(Optional.of(situation.lease())));
         } else if (effect instanceof Effect.ReadLedger) {
             after(1, new Event.LedgerRead(Optional.of(entry)));
         } else if (effect instanceof Effect.ClaimLedger) {

@@ -176,7 +176,7 @@ class NightShiftTest {
     private static DrivenPair betaAlone() {
         DrivenPair beta = standby().contact(Contact.SILENT);
         return beta.after(300, new Event.Wake(false))
-                .after(50, new Event.LeaseUnknown("no answer"));
+                .after(50, new Event.LeaseRead(Optional.empty()));
     }
 
     @Test

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Phase;
@@ -103,7 +101,7 @@ class SituationsTest {
         assertTrue(beta.expectedOutageMillis() > 300 && beta.expectedOutageMillis() < 3000);
         assertTrue(beta.longestOutageMillis() > beta.expectedOutageMillis());
         assertTrue(promotable(view, "alpha").serves());
-        assertEquals("R3", rule(view, "HOLDER_LIVES"));
+        assertEquals("ONE_VOTE", rule(view, "HOLDER_LIVES"));
     }
 
     @Test
@@ -186,7 +184,7 @@ class SituationsTest {
     private static DrivenPair betaWithoutMajority() {
         DrivenPair beta = standby().contact(Contact.SILENT);
         return beta.after(300, new Event.Wake(false))
-                .after(50, new Event.LeaseUnknown("no answer"));
+                .after(50, new Event.LeaseRead(Optional.empty()));
     }
 
     @Test
@@ -525,7 +523,7 @@ class SituationsTest {
                 DrivenPair.node(BETA, true, false).watching(ALPHA, entry(ALPHA, false, ALPHA));
         ExplanationView lacking = Seen.nobody().explain(NO_AGES, part(standby()), part(beta));
         check(lacking, "nobody-serves", "why.nobody-serves", "next.nobody-serves", null);
-        beta.after(300, new Event.Wake(false)).after(50, new Event.LeaseUnknown("no answer"));
+        beta.after(300, new Event.Wake(false)).after(50, new Event.LeaseRead(Optional.empty()));
         ExplanationView agreeing = Seen.nobody().explain(NO_AGES, part(beta));
         assertEquals("nobody-serves", agreeing.headline().situation());
     }
@@ -556,13 +554,12 @@ class SituationsTest {
     }
 
     @Test
-    void a_node_that_just_started_watches_first() {
+    void a_node_that_just_started_asks_voters_and_ledger_first() {
         DrivenPair beta = DrivenPair.node(BETA, true, false);
-        LeaseRecord free = new LeaseRecord(Optional.empty(), new Epoch(2), 1);
-        beta.after(0, new Event.Start()).after(10, new Event.LeaseRead(Optional.of(free)));
+beta.after(0, new Event.Start());
         ExplanationView view =
                 Seen.nobody().from("beta").explain(NO_AGES, silent("alpha"), part(beta));
-        assertEquals("R4", rule(view, "WATCHING"));
+        assertEquals("L4", rule(view, "WATCHING"));
         assertEquals("R6", rule(view, "LEDGER_UNKNOWN"));
     }
 

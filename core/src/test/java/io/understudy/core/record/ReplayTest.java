@@ -10,7 +10,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -91,7 +92,7 @@ class ReplayTest {
                         false,
                         Set.of());
         after(0, new Event.Start());
-        after(1, new Event.PeerContact(Contact.HEARD, now));
+        after(1, new Event.PeerContact(Contact.HEARD));
         after(1, new Event.PeerReport(Phase.ACTIVE, true, true));
         after(1, new Event.Databases(List.of(DatabaseFacts.stopped("db"))));
         after(
@@ -109,19 +110,22 @@ class ReplayTest {
             after(
                     200,
                     new Event.LeaseRead(
-                            Optional.of(new LeaseRecord(Optional.of(ALPHA), new Epoch(2), i))));
+                            Optional.of(new Lease(Optional.of(ALPHA), new Epoch(2), Timers.FAST.lease()))));
             after(10, new Event.LedgerRead(Optional.of(entry)));
             after(40, new Event.Wake(false));
         }
         after(100, new Event.StepEnded(1, StepOutcome.DONE, Optional.empty()));
         after(10, new Event.LedgerRead(Optional.of(entry)));
-        after(10, new Event.PeerContact(Contact.GONE, now));
-        assertEquals(Phase.CLAIMING, situation.phase());
+        after(10, new Event.PeerContact(Contact.GONE));
+        after(1, new Event.LeaseRead(Optional.of(new Lease(Optional.of(ALPHA), new Epoch(2), Duration.ZERO))));
+assertEquals(Phase.CLAIMING, situation.phase());
+after(1, new Event.LeaseAnswered(LeaseOutcome.GIVEN));
         after(5, new Event.LedgerClaimed(new Ledger.Claim(true, Optional.of(entry), Epoch.NONE)));
         LedgerEntry first = written();
         after(5, new Event.LedgerWritten(first, Ledger.Written.STORED));
         assertEquals(Phase.ACTIVATING, situation.phase());
-        after(5, new Event.LeaseUnknown("nobody answers"));
+        after((int) Timers.FAST.renewEvery().toMillis(), new Event.Wake(false));
+after(5, new Event.LeaseAnswered(LeaseOutcome.UNANSWERED));
         after(5, new Event.StepEnded(2, StepOutcome.UNKNOWN, Optional.of("it hung")));
         after(5, new Event.Operator("op-1", OperatorAction.FAILOVER, true));
         after(5, new Event.Stop(false));
@@ -241,7 +245,7 @@ class ReplayTest {
         Situation before = befores.get(10);
         Event wake = new Event.Wake(false);
         assertFalse(Recorded.notable(before, wake, recovery.decide(before, wake, now)));
-        Event silent = new Event.PeerContact(Contact.SILENT, now);
+        Event silent = new Event.PeerContact(Contact.SILENT);
         assertTrue(Recorded.notable(before, silent, recovery.decide(before, silent, now)));
     }
 }

@@ -5,7 +5,8 @@ import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -26,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * One node's recovery core in a world that answers at once: stores, disks, steps. What the peer and
+ * One node's recovery core in a world that answers at once: voters, disks, steps. What the peer and
  * the parts do is set by the test; time is virtual.
  */
 final class Bench {
@@ -44,20 +45,20 @@ final class Bench {
     private Moment observeAt = now;
 
     // The world.
-    Optional<LeaseRecord> record = Optional.empty();
-
-    /** When the holder said that it was about to write the record. */
-    Optional<Moment> writeHeardOf = Optional.empty();
+    private Optional<NodeName> holder = Optional.empty();
+    private Epoch epoch = Epoch.NONE;
+    private Moment votesEnd = now;
+    private boolean peerRenews;
 
     Optional<LedgerEntry> ledger = Optional.empty();
     Optional<Event.PeerReport> peer = Optional.of(new Event.PeerReport(Phase.STANDBY, true, false));
     boolean standbyAttached = true;
     boolean databaseRuns;
     boolean databaseAnswers = true;
-    boolean storeAnswers = true;
+    boolean votersAnswer = true;
 
-    /** Somebody else writes before this node's next write, and then the store is silent. */
-    boolean othersAreFirst;
+    /** The peer's claim reaches the voters just before this node's next one. */
+    boolean peerIsFirst;
 
     boolean ledgerAnswers = true;
     Ledger.Written written = Ledger.Written.STORED;
@@ -65,7 +66,12 @@ final class Bench {
     ServiceCondition service = ServiceCondition.STOPPED;
     final Set<Step> failing = EnumSet.noneOf(Step.class);
 
-    // What came of it.
+    /** A step that does not end before {@link #endSlowStep}. */
+Optional<Step> slow = Optional.empty();
+
+private Optional<Effect.Execute> unfinished = Optional.empty();
+
+// What came of it.
     final List<Effect> effects = new ArrayList<>();
     final List<LedgerEntry> entries = new ArrayList<>();
 
@@ -85,7 +91,7 @@ final class Bench {
         Bench bench = new Bench(self, timers, true, fallback);
         bench.ledger = Optional.of(entry(self, turn, Set.of()));
         bench.start();
-        bench.advance(timers.challengeWait().plusSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         return bench;
     }
 
@@ -108,7 +114,7 @@ final class Bench {
 
     void start() {
         post(new Event.Start());
-        post(new Event.PeerContact(Contact.HEARD, now));
+        post(new Event.PeerContact(Contact.HEARD));
     }
 
     void advance(Duration time) {
@@ -167,6 +173,10 @@ final class Bench {
     }
 
     void post(Event event) {
+        if (event instanceof Event.PeerContact c && c.contact() == Contact.GONE && lease().isHeldBy(other())) {
+            // A proof of death frees the votes.
+            peerRenewsLast(Duration.ZERO);
+        }
         Decision decision = recovery.decide(situation, event, now);
         situation = decision.situation();
         wakeAt = decision.wakeAt();
@@ -175,17 +185,14 @@ final class Bench {
     }
 
     private void carryOut(Effect effect) {
-        boolean lease = effect instanceof Effect.ReadLease || effect instanceof Effect.WriteLease;
-        if (lease && !storeAnswers) {
-            post(new Event.LeaseUnknown("the store does not answer"));
-        } else if (effect instanceof Effect.ReadLease) {
-            post(new Event.LeaseRead(record, writeHeardOf));
-        } else if (effect instanceof Effect.WriteLease w) {
-            boolean applied = !othersAreFirst && record.equals(w.expected());
-            storeAnswers = !othersAreFirst;
-            othersAreFirst = false;
-            record = applied ? Optional.of(w.next()) : record;
-            post(new Event.LeaseWritten(applied));
+        if (effect instanceof Effect.ReadLease) {
+            post(new Event.LeaseRead(Optional.of(lease()).filter(l -> votersAnswer)));
+        } else if (effect instanceof Effect.HoldLease hold) {
+            post(new Event.LeaseAnswered(vote(hold)));
+        } else if (effect instanceof Effect.ReleaseLease) {
+            if (lease().isHeldBy(self)) {
+                released(epoch);
+            }
         } else if (effect instanceof Effect.WriteLedger && !ledgerAnswers) {
             post(new Event.LedgerUnknown("no majority"));
         } else if (effect instanceof Effect.ReadLedger) {
@@ -201,7 +208,32 @@ final class Bench {
         }
     }
 
-    private void execute(Effect.Execute e) {
+    private LeaseOutcome vote(Effect.HoldLease hold) {
+        if (!votersAnswer) {
+            return LeaseOutcome.UNANSWERED;
+        }
+        if (peerIsFirst) {
+            peerIsFirst = false;
+            peerHolds(hold.epoch());
+        }
+        if (!lease().isFree()) {
+            return LeaseOutcome.REFUSED;
+        }
+        holder = Optional.of(self);
+        epoch = hold.epoch();
+        return LeaseOutcome.GIVEN;
+    }
+
+    void endSlowStep() {
+slow = Optional.empty();
+execute(unfinished.orElseThrow());
+}
+
+private void execute(Effect.Execute e) {
+if (slow.equals(Optional.of(e.step()))) {
+unfinished = Optional.of(e);
+return;
+}
         boolean fails = failing.contains(e.step());
         switch (e.step()) {
             case DATABASE_CREATE, DATABASE_PRIMARY, DATABASE_STANDBY -> databaseRuns = !fails;
@@ -224,9 +256,50 @@ final class Bench {
                         fails ? Optional.of("broken by the test") : Optional.empty()));
     }
 
-    /** The peer holds the lease; how often it has renewed. */
-    void peerHolds(long sequence) {
-        record = Optional.of(new LeaseRecord(Optional.of(other()), new Epoch(2), sequence));
+    /** The lease as the voters show it to this node. */
+    Lease lease() {
+        boolean own = holder.equals(Optional.of(self));
+        Moment end = peerRenews ? now.plus(recovery.settings().timers().lease()) : votesEnd;
+        return new Lease(holder, epoch, !own && end.isAfter(now) ? end.since(now) : Duration.ZERO);
+    }
+
+    /** The peer holds the lease in the epoch of {@link #entry}, and keeps renewing it. */
+    void peerHolds() {
+        peerHolds(new Epoch(2));
+    }
+
+    void peerHolds(Epoch tenure) {
+        holder = Optional.of(other());
+        epoch = tenure;
+        peerRenews = true;
+    }
+
+    /** The peer that holds the lease renews it once more, for {@code length}. */
+    void peerRenewsLast(Duration length) {
+        peerRenews = false;
+        votesEnd = now.plus(length);
+    }
+
+    /** The lease of {@code tenure} is given back. */
+    void released(Epoch tenure) {
+        holder = Optional.empty();
+        epoch = tenure;
+        peerRenews = false;
+        votesEnd = now;
+    }
+
+    /** The voters have just started, and give no vote for {@code time}. */
+    void votersWait(Duration time) {
+        released(Epoch.NONE);
+        votesEnd = now.plus(time);
+    }
+
+    /** The claims and renewals so far. */
+    List<Effect.HoldLease> holds() {
+        return effects.stream()
+                .filter(Effect.HoldLease.class::isInstance)
+                .map(Effect.HoldLease.class::cast)
+                .toList();
     }
 
     /** An operator asks; returns the answer, if there is one already. */

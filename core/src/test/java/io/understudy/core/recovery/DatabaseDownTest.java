@@ -23,7 +23,7 @@ class DatabaseDownTest {
         bench.ledger = Optional.of(Bench.entry(Bench.ALPHA, Reason.NORMAL, Set.of()));
         bench.peer = Optional.empty();
         bench.start();
-        bench.advance(Timers.FAST.challengeWait().plusSeconds(5));
+        bench.advance(Timers.FAST.lease().plusSeconds(5));
         assertEquals(Phase.ACTIVE, bench.situation.phase());
         bench.effects.clear();
         return bench;

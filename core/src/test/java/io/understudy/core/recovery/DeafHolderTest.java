@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
+import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -31,13 +33,13 @@ class DeafHolderTest {
     private static void lose(Bench b) {
         b.standbyAttached = false;
         b.peer = Optional.empty();
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+        b.post(new Event.PeerContact(Contact.SILENT));
     }
 
     @Test
     void does_not_record_itself_as_alone_and_loses_its_lease() {
         Bench b = together();
-        b.storeAnswers = false;
+        b.votersAnswer = false;
         lose(b);
         b.advance(Timers.FAST.lease());
         assertEquals(BOTH, b.turn().inSync());
@@ -54,14 +56,16 @@ class DeafHolderTest {
     }
 
     @Test
-    void a_store_that_answers_late_delays_it_no_longer_than_until_then() {
-        Bench b = together();
-        b.storeAnswers = false;
-        lose(b);
-        b.advance(Timers.FAST.relaxAfter().plus(Duration.ofMillis(300)));
-        assertFalse(b.did(Step.REPLICATE_ASYNC));
-        b.storeAnswers = true;
-        b.advance(Duration.ofMillis(500));
+    void voters_that_answer_late_delay_it_no_longer_than_until_then() {
+// A lease that outlasts the silence.
+Timers timers = Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofSeconds(4)));
+Bench b = Bench.serving(ALPHA, timers, false, Reason.NORMAL);
+b.votersAnswer = false;
+lose(b);
+b.advance(timers.relaxAfter().plus(Duration.ofMillis(500)));
+assertFalse(b.did(Step.REPLICATE_ASYNC));
+b.votersAnswer = true;
+b.advance(Duration.ofMillis(500));
         assertTrue(b.did(Step.REPLICATE_ASYNC));
     }
 }

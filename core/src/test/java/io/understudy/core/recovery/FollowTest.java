@@ -18,7 +18,7 @@ class FollowTest {
     private void otherTookOver(Phase phase) {
         b.ledger = Optional.of(Bench.entry(Bench.ALPHA, Reason.NORMAL, Set.of()));
         b.peer = Optional.of(new Event.PeerReport(phase, false, true));
-        b.peerHolds(0);
+        b.peerHolds();
         b.start();
     }
 

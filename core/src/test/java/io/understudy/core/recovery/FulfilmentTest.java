@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
@@ -47,7 +46,7 @@ class FulfilmentTest {
         assertEquals(Optional.empty(), b.ask(OperatorAction.SWITCHOVER));
         b.advance(Duration.ofMillis(100));
         assertEquals(Phase.STANDBY, b.situation.phase());
-        b.record = Optional.of(new LeaseRecord(Optional.of(BETA), new Epoch(9), 0));
+        b.peerHolds(new Epoch(9));
         b.post(new Event.Wake(true));
         return b;
     }
@@ -71,7 +70,7 @@ class FulfilmentTest {
     @Test
     void a_switchover_that_comes_back_did_not_succeed() {
         Bench failed = givenAway();
-        failed.record = Optional.of(new LeaseRecord(Optional.empty(), new Epoch(9), 1));
+        failed.released(new Epoch(9));
         failed.post(new Event.Wake(true));
         peerIs(failed, Phase.STANDBY, false, true);
         assertEquals(IN_VAIN, answers(failed));
@@ -88,9 +87,10 @@ class FulfilmentTest {
         Bench b = new Bench(BETA, timers, false, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
         b.peer = Optional.empty();
-        b.record = Optional.of(new LeaseRecord(Optional.of(ALPHA), new Epoch(2), 7));
+        b.peerHolds();
+b.peerRenewsLast(timers.lease());
         b.post(new Event.Start());
-        b.advance(timers.challengeWait().plusSeconds(5));
+        b.advance(timers.lease().plusSeconds(5));
         assertEquals(Phase.STANDBY, b.situation.phase());
         return b;
     }
@@ -148,7 +148,7 @@ class FulfilmentTest {
         b.post(new Event.PeerReport(Phase.STANDBY, true, false));
         assertEquals(BETA, b.turn().assigned());
         assertEquals(NO_ANSWER, answers(b));
-        b.record = Optional.of(new LeaseRecord(Optional.of(BETA), new Epoch(9), 0));
+        b.peerHolds(new Epoch(9));
         b.post(new Event.Wake(true));
         peerIs(b, Phase.ACTIVE, false, false);
         assertEquals(DONE, answers(b));
@@ -176,7 +176,7 @@ class FulfilmentTest {
         Bench b = new Bench(BETA, Timers.FAST, true, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
         b.databaseRuns = true;
-        b.peerHolds(1);
+        b.peerHolds();
         b.peer = Optional.of(new Event.PeerReport(Phase.ACTIVE, false, true));
         b.start();
         b.advance(BLINK);
@@ -200,14 +200,14 @@ class FulfilmentTest {
     @Test
     void a_resync_is_refused_where_there_is_nothing_to_copy() {
         Bench nobody = following();
-        nobody.record = Optional.of(new LeaseRecord(Optional.empty(), new Epoch(2), 9));
+        nobody.released(new Epoch(2));
         nobody.peer = Optional.of(new Event.PeerReport(Phase.STANDBY, true, false));
         nobody.post(new Event.Wake(true));
         nobody.ask(OperatorAction.RESYNC);
         assertEquals(List.of("NOBODY_SERVES"), answers(nobody));
 
         Bench unheard = Bench.serving(ALPHA, Timers.FAST, false, Reason.NORMAL);
-        unheard.post(new Event.PeerContact(Contact.SILENT, unheard.now));
+        unheard.post(new Event.PeerContact(Contact.SILENT));
         unheard.ask(OperatorAction.RESYNC);
         assertEquals(List.of("PEER_NOT_HEARD"), answers(unheard));
     }
@@ -217,13 +217,10 @@ class FulfilmentTest {
         Bench b = Bench.serving(ALPHA, Timers.CLASSIC, false, Reason.NORMAL);
         b.ask(OperatorAction.SWITCHOVER);
         b.advance(BLINK);
-        b.record = Optional.of(new LeaseRecord(Optional.of(BETA), new Epoch(9), 0));
+        b.peerHolds(new Epoch(9));
         b.post(new Event.Wake(true));
         b.peer = Optional.of(new Event.PeerReport(Phase.ACTIVATING, false, true));
-        for (int i = 1; i < 20; i++) {
-            b.advance(Timers.CLASSIC.renewEvery());
-            b.record = Optional.of(new LeaseRecord(Optional.of(BETA), new Epoch(9), i));
-        }
+b.advance(Duration.ofSeconds(95));
         assertEquals(NO_ANSWER, answers(b), "a database and services may take two minutes each");
         peerIs(b, Phase.ACTIVE, false, false);
         assertEquals(DONE, answers(b));

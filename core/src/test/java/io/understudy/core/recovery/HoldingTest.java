@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
@@ -41,13 +40,10 @@ class HoldingTest {
     private static Bench standby(Reason turn) {
         Bench b = new Bench(BETA, Timers.FAST, true, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, turn, Set.of()));
-        b.peerHolds(1);
+        b.peerHolds();
         b.peer = Optional.of(new Event.PeerReport(Phase.ACTIVE, false, true));
         b.start();
-        for (int i = 2; i < 30; i++) {
-            b.advance(Duration.ofMillis(250));
-            b.peerHolds(i);
-        }
+        b.advance(Duration.ofSeconds(7));
         return b;
     }
 
@@ -97,9 +93,9 @@ class HoldingTest {
     void the_lease_is_renewed_and_its_end_still_kills() {
         Bench b = home();
         hold(b, Duration.ofMinutes(5));
-        long renewed = b.record.orElseThrow().sequence();
+        int renewed = b.holds().size();
         b.advance(Duration.ofSeconds(10));
-        assertTrue(b.record.orElseThrow().sequence() > renewed + 20);
+        assertTrue(b.holds().size() > renewed + 20);
         b.now = b.now.plus(Timers.FAST.lease());
         b.post(new Event.Wake(false));
         assertEquals(1, b.told(EventCode.LEASE_LOST));
@@ -124,9 +120,10 @@ class HoldingTest {
         Bench b = standby(Reason.NORMAL);
         hold(b, Duration.ofMinutes(5));
         b.peer = Optional.empty();
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+b.peerRenewsLast(Timers.FAST.lease());
+        b.post(new Event.PeerContact(Contact.SILENT));
         b.advance(Duration.ofMinutes(1));
-        b.post(new Event.PeerContact(Contact.GONE, b.now));
+        b.post(new Event.PeerContact(Contact.GONE));
         b.advance(Duration.ofMinutes(3));
         assertEquals(Phase.STANDBY, b.situation.phase());
         assertTrue(b.recovery.obstacles(b.situation, b.now).contains(Obstacle.HELD));
@@ -139,7 +136,8 @@ class HoldingTest {
         Bench b = standby(Reason.NORMAL);
         hold(b, Duration.ofMinutes(5));
         b.peer = Optional.empty();
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+b.peerRenewsLast(Timers.FAST.lease());
+        b.post(new Event.PeerContact(Contact.SILENT));
         b.advance(Duration.ofMinutes(1));
         b.post(new Event.Hold(Optional.empty()));
         b.advance(Duration.ofMillis(50));
@@ -201,11 +199,9 @@ class HoldingTest {
 
     /** The peer serves and renews for ten seconds. */
     private static void serveOn(Bench b, long epoch) {
-        for (int i = 1; i <= 40; i++) {
-            b.record = Optional.of(new LeaseRecord(Optional.of(b.other()), new Epoch(epoch), i));
-            b.advance(Duration.ofMillis(250));
-        }
-    }
+b.peerHolds(new Epoch(epoch));
+b.advance(Duration.ofSeconds(10));
+}
 
     @Test
     void a_copy_is_not_made_to_follow_on_a_volume_that_has_failed() {
@@ -213,19 +209,11 @@ class HoldingTest {
         b.service = ServiceCondition.FAILED;
         b.databaseRuns = false;
         b.effects.clear();
-        watchFor(b, 100);
+        b.advance(Duration.ofSeconds(15));
         assertFalse(b.did(Step.DATABASE_STANDBY));
         b.service = ServiceCondition.RUNNING;
-        watchFor(b, 200);
+        b.advance(Duration.ofSeconds(15));
         assertTrue(b.did(Step.DATABASE_STANDBY));
-    }
-
-    /** The peer renews its lease meanwhile. */
-    private static void watchFor(Bench b, int from) {
-        for (int i = from; i < from + 60; i++) {
-            b.advance(Duration.ofMillis(250));
-            b.peerHolds(i);
-        }
     }
 
     @ParameterizedTest

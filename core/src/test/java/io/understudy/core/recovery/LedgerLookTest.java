@@ -31,7 +31,7 @@ class LedgerLookTest {
                                 false,
                                 data));
         b.ledger = Optional.of(Bench.entry(Bench.ALPHA, Reason.NORMAL, Set.of()));
-        b.peerHolds(1);
+        b.peerHolds();
         b.start();
         b.advance(Duration.ofSeconds(1));
         return b;
@@ -40,10 +40,7 @@ class LedgerLookTest {
     /** The peer renews, so that nothing else happens. */
     private static long looks(Bench b) {
         int before = b.effects.size();
-        for (long sequence = 2; sequence < 2 + MINUTE.toSeconds(); sequence++) {
-            b.peerHolds(sequence);
-            b.advance(Duration.ofSeconds(1));
-        }
+b.advance(MINUTE);
         assertEquals(Phase.STANDBY, b.situation.phase());
         return b.effects.stream().skip(before).filter(Effect.ReadLedger.class::isInstance).count();
     }
@@ -61,7 +58,7 @@ class LedgerLookTest {
     @Test
     void every_two_seconds_while_the_holder_is_not_heard_or_this_node_is_kept_out() {
         Bench silent = standby(Settings.Data.NONE);
-        silent.post(new Event.PeerContact(Contact.SILENT, silent.now));
+        silent.post(new Event.PeerContact(Contact.SILENT));
         assertEquals(30, looks(silent), 1);
         Bench keptOut = standby(Settings.Data.NONE);
         keptOut.ledger = Optional.of(keptOut.turn().withInSync(Set.of(Bench.ALPHA)));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
@@ -23,7 +23,7 @@ class MainLostTest {
     private static final Set<NodeName> BOTH = Set.of(ALPHA, BETA);
 
     private static void loseMain(Bench b) {
-        b.post(new Event.PeerContact(Contact.HEARD, b.now, true, false));
+        b.post(new Event.PeerContact(Contact.HEARD, true, false));
     }
 
     private static Bench home() {
@@ -56,7 +56,7 @@ class MainLostTest {
         b.standbyAttached = false;
         for (int millis = 0; millis < 1300; millis += 100) {
             if (millis == 500 || millis == 900) {
-                b.post(new Event.PeerContact(Contact.HEARD, b.now, false, true));
+                b.post(new Event.PeerContact(Contact.HEARD, false, true));
             }
             b.advance(Duration.ofMillis(100));
         }
@@ -73,7 +73,7 @@ class MainLostTest {
         b.standbyAttached = false;
         Duration longest = Timers.FAST.relaxAfter().plus(ReplicationKeeping.SHIFTING);
         for (long millis = 0; millis < longest.toMillis() + 500; millis += 100) {
-            b.post(new Event.PeerContact(Contact.HEARD, b.now, false, true));
+            b.post(new Event.PeerContact(Contact.HEARD, false, true));
             b.advance(Duration.ofMillis(100));
         }
         assertEquals(Set.of(ALPHA), b.turn().inSync());
@@ -98,7 +98,7 @@ class MainLostTest {
         loseMain(b);
         b.advance(Duration.ofMinutes(10));
         assertEquals(BETA, b.turn().assigned());
-        b.post(new Event.PeerContact(Contact.HEARD, b.now));
+        b.post(new Event.PeerContact(Contact.HEARD));
         b.advance(Timers.FAST.fallbackHealthy().plusSeconds(1));
         assertEquals(ALPHA, b.turn().assigned());
     }
@@ -107,16 +107,14 @@ class MainLostTest {
         Bench b = new Bench(BETA, Timers.FAST, true, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
         b.peer = Optional.of(new Event.PeerReport(Phase.ACTIVE, false, true));
-        b.peerHolds(1);
+        b.peerHolds();
         b.start();
-        for (int i = 2; i < 30; i++) {
-            b.advance(Timers.FAST.renewEvery());
-            b.peerHolds(i);
-        }
+        b.advance(Timers.FAST.renewEvery().multipliedBy(28));
+b.peerRenewsLast(Timers.FAST.lease());
         Moment struck = b.now;
         b.post(
                 new Event.PeerContact(
-                        directLives ? Contact.HEARD : Contact.SILENT, b.now, true, false));
+                        directLives ? Contact.HEARD : Contact.SILENT, true, false));
         if (!directLives) {
             b.peer = Optional.empty();
         }
@@ -136,14 +134,13 @@ class MainLostTest {
     private static Duration unclaimed(boolean directLives) {
         Bench b = new Bench(BETA, Timers.FAST, true, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
-        b.peerHolds(1);
-        LeaseRecord released = new LeaseRecord(Optional.empty(), b.record.orElseThrow().epoch(), 2);
+        b.peerHolds();
         b.start();
-        b.record = Optional.of(released);
+        b.released(new Epoch(2));
         Moment struck = b.now;
         b.post(
                 new Event.PeerContact(
-                        directLives ? Contact.HEARD : Contact.SILENT, b.now, true, false));
+                        directLives ? Contact.HEARD : Contact.SILENT, true, false));
         while (b.situation.phase() != Phase.ACTIVE) {
             assertTrue(b.now.since(struck).toSeconds() < 60);
             b.advance(Duration.ofMillis(50));

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
@@ -56,17 +54,13 @@ class ModesTest {
         Bench b = new Bench(BETA, Timers.CLASSIC, true, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
         b.peer = Optional.of(new Event.PeerReport(Phase.ACTIVE, false, true));
-        b.peerHolds(1);
+        b.peerHolds();
         b.start();
-        for (int i = 2; i < 30; i++) {
-            b.advance(Timers.CLASSIC.renewEvery());
-            b.peerHolds(i);
-        }
-        // The last renewal is read now; from here on the node is silent.
-        b.advance(Timers.CLASSIC.renewEvery());
+        b.advance(Timers.CLASSIC.renewEvery().multipliedBy(28));
+b.peerRenewsLast(Timers.CLASSIC.lease());
         b.peer = Optional.empty();
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
-        Moment seen = b.situation.recordSince;
+        b.post(new Event.PeerContact(Contact.SILENT));
+        Moment seen = b.now;
         Moment limit = seen.plus(Duration.ofMinutes(3));
         while (b.situation.phase() == Phase.STANDBY && b.now.isBefore(limit)) {
             b.advance(Duration.ofMillis(100));
@@ -94,21 +88,19 @@ class ModesTest {
         b.recovery = new Recovery(Bench.settings(ALPHA, Timers.CLASSIC, true, false));
         b.advance(Duration.ofMinutes(2));
         assertEquals(Phase.ACTIVE, b.situation.phase());
-        assertEquals(Timers.CLASSIC.lease(), b.record.orElseThrow().length());
+        assertEquals(Timers.CLASSIC.lease(), b.holds().get(b.holds().size() - 1).length());
         b.recovery = new Recovery(Bench.settings(ALPHA, Timers.FAST, true, false));
         b.advance(Duration.ofMinutes(2));
-        assertEquals(Timers.FAST.lease(), b.record.orElseThrow().length());
+        assertEquals(Timers.FAST.lease(), b.holds().get(b.holds().size() - 1).length());
         assertEquals(0, b.told(EventCode.LEASE_LOST));
     }
 
     @Test
-    void whoever_challenges_waits_for_as_long_as_the_holder_counts_on() {
+    void a_standby_waits_for_as_long_as_the_votes_last_whatever_its_own_timers() {
         Bench b = new Bench(BETA, Timers.FAST, true, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
-        b.record =
-                Optional.of(
-                        new LeaseRecord(
-                                Optional.of(ALPHA), new Epoch(2), 7, Duration.ofSeconds(40)));
+b.peerHolds();
+b.peerRenewsLast(Duration.ofSeconds(50));
         b.peer = Optional.empty();
         b.post(new Event.Start());
         b.advance(Duration.ofSeconds(49));
@@ -239,7 +231,7 @@ class ModesTest {
         home.service = ServiceCondition.FAILED;
         home.advance(BLINK);
         assertEquals(BETA, home.turn().assigned());
-        home.peerHolds(1);
+        home.peerHolds();
         home.post(new Event.Wake(true));
         assertFalse(home.situation.able());
         home.post(new Event.TryAgain());
@@ -292,7 +284,7 @@ class ModesTest {
     @Test
     void a_stop_with_hand_over_that_is_not_possible_parks() {
         Bench b = Bench.serving(ALPHA, Timers.FAST, false, Reason.NORMAL);
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+        b.post(new Event.PeerContact(Contact.SILENT));
         b.post(new Event.Stop(true));
         b.advance(Duration.ofSeconds(3));
         assertTrue(b.turn().parked());
@@ -303,9 +295,10 @@ class ModesTest {
     void a_peer_that_was_never_heard_was_down_during_initialization() {
         Bench b = new Bench(BETA, Timers.FAST, true, false);
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
-        b.peerHolds(7);
-        b.post(new Event.Start());
-        assertTrue(b.recovery.obstacles(b.situation, b.now).contains(Obstacle.WATCHING));
+        b.peerHolds();
+        b.peerRenewsLast(Timers.FAST.lease());
+b.post(new Event.Start());
+assertTrue(b.recovery.obstacles(b.situation, b.now).contains(Obstacle.HOLDER_LIVES));
         b.advance(Duration.ofSeconds(8));
         assertEquals(Phase.ACTIVE, b.situation.phase());
         assertEquals(Reason.PEER_DOWN_DURING_INITIALIZATION, b.turn().reason());

@@ -5,7 +5,6 @@ import static io.understudy.core.recovery.Bench.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
@@ -55,16 +54,16 @@ class OfferedTest {
         b.ledger =
                 Optional.of(entry.withInSync(inSync).withAssigned(ALPHA, entry.reason(), parked));
         b.peer = Optional.empty();
-        b.record = Optional.of(new LeaseRecord(Optional.empty(), entry.epoch(), 7));
+        b.released(entry.epoch());
         b.post(new Event.Start());
-        b.post(new Event.PeerContact(Contact.GONE, b.now));
+        b.post(new Event.PeerContact(Contact.GONE));
         b.advance(CALM);
         return b;
     }
 
     private static Bench withoutMajority() {
         Bench b = left(true, Set.of(ALPHA, BETA));
-        b.storeAnswers = false;
+        b.votersAnswer = false;
         b.advance(CALM);
         return b;
     }
@@ -112,11 +111,11 @@ class OfferedTest {
                 ALPHA,
                 BETA,
                 b.situation.ledger(),
-                b.situation.record().flatMap(LeaseRecord::holder),
+                b.situation.lease().holder(),
                 home ? self : other,
                 home ? other : self,
                 true,
-                b.situation.storeAnswers(),
+                b.situation.votersAnswer(),
                 b.situation.onHold(),
                 true);
     }
@@ -127,7 +126,7 @@ class OfferedTest {
                     case STANDBY -> failed ? NodePhase.FAILED : NodePhase.STANDBY;
                     case CLAIMING, ACTIVATING -> NodePhase.TAKING;
                     case ACTIVE -> failed ? NodePhase.FAILED : NodePhase.ACTIVE;
-                    case DEACTIVATING, RELEASING, KILLING -> NodePhase.LEAVING;
+                    case DEACTIVATING,  KILLING -> NodePhase.LEAVING;
                     case STOPPED -> NodePhase.STOPPED;
                 };
         return new NodeFacts(Optional.of(seen), able || phase != Phase.STANDBY, false, false);

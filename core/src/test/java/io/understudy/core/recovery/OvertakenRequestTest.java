@@ -3,7 +3,6 @@ package io.understudy.core.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.timing.Timers;
@@ -22,12 +21,13 @@ class OvertakenRequestTest {
         Bench b = new Bench(Bench.BETA, Timers.FAST, true, false);
         b.ledger = Optional.of(Bench.entry(Bench.ALPHA, Reason.NORMAL, Set.of()));
         b.databaseRuns = true;
-        b.peerHolds(1);
+        b.peerHolds();
         b.start();
         b.advance(MOMENT);
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+        b.post(new Event.PeerContact(Contact.SILENT));
         assertEquals(Optional.empty(), b.ask(action), "it waits until the lease is over");
-        b.record = Optional.of(new LeaseRecord(Optional.of(Bench.ALPHA), new Epoch(3), 1));
+        b.peerHolds(new Epoch(3));
+b.post(new Event.Wake(true));
         b.advance(MOMENT);
         return b.effects.stream()
                 .filter(Effect.Conclude.class::isInstance)

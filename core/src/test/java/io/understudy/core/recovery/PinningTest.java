@@ -35,7 +35,7 @@ class PinningTest {
         b.recovery = new Recovery(settings(ALPHA, data, continues));
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
         b.start();
-        b.advance(Timers.FAST.challengeWait().plusSeconds(5));
+        b.advance(Timers.FAST.lease().plusSeconds(5));
         assertEquals(Phase.ACTIVE, b.situation.phase());
         assertEquals(data == Settings.Data.ASYNCHRONOUS ? ALONE : BOTH, b.turn().inSync());
         return b;
@@ -51,12 +51,12 @@ class PinningTest {
     }
 
     private static void loseMajority(Bench b) {
-        b.storeAnswers = false;
+        b.votersAnswer = false;
         b.ledgerAnswers = false;
         b.standbyAttached = false;
         b.peer = Optional.empty();
         b.post(new Event.Voters(true));
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+        b.post(new Event.PeerContact(Contact.SILENT));
     }
 
     private static Bench goingOn() {
@@ -157,18 +157,18 @@ class PinningTest {
     }
 
     @Test
-    void whenTheMajorityIsBackItRenewsItsOwnRecordAndIsJoinedAgain() {
+    void whenTheMajorityIsBackItRenewsItsLeaseAndIsJoinedAgain() {
         Bench b = goingOn();
         Epoch epoch = b.situation.epoch();
-        b.storeAnswers = true;
+        b.votersAnswer = true;
         b.ledgerAnswers = true;
         b.advance(Duration.ofSeconds(1));
         assertFalse(b.situation.beyondLease());
         assertEquals(1, b.told(EventCode.RENEWED_AGAIN));
-        assertEquals(epoch, b.record.orElseThrow().epoch());
+        assertEquals(epoch, b.lease().epoch());
         assertEquals(ALONE, b.turn().inSync());
         b.standbyAttached = true;
-        b.post(new Event.PeerContact(Contact.HEARD, b.now));
+        b.post(new Event.PeerContact(Contact.HEARD));
         b.post(new Event.Voters(false));
         b.advance(Duration.ofSeconds(2));
         assertEquals(BOTH, b.turn().inSync());
@@ -176,17 +176,17 @@ class PinningTest {
     }
 
     @Test
-    void inAStoreFormedAnewItWritesItsRecordOnceTheLedgerConsents() {
+    void itCountsOnVotesAgainOnlyOnceTheLedgerConsents() {
         Bench b = goingOn();
-        b.record = Optional.empty();
-        b.storeAnswers = true;
+        b.released(Epoch.NONE);
+        b.votersAnswer = true;
         b.advance(Duration.ofSeconds(3));
-        assertTrue(b.record.isEmpty(), "without the ledger's consent");
-        assertTrue(b.situation.beyondLease());
+        assertTrue(b.lease().isHeldBy(ALPHA));
+assertTrue(b.situation.beyondLease(), "without the ledger's consent");
         b.ledgerAnswers = true;
         b.advance(Duration.ofSeconds(1));
-        assertTrue(b.record.orElseThrow().isHeldBy(ALPHA));
-        assertEquals(b.situation.epoch(), b.record.orElseThrow().epoch());
+        assertTrue(b.lease().isHeldBy(ALPHA));
+        assertEquals(b.situation.epoch(), b.lease().epoch());
         assertFalse(b.situation.beyondLease());
         assertFalse(b.did(Step.KILL));
     }
@@ -194,20 +194,20 @@ class PinningTest {
     @Test
     void whereTheLedgerKnowsALaterTenureItStops() {
         Bench b = goingOn();
-        b.record = Optional.empty();
-        b.storeAnswers = true;
+        b.released(Epoch.NONE);
+        b.votersAnswer = true;
         b.ledgerAnswers = true;
         b.written = Ledger.Written.REFUSED;
         b.advance(Duration.ofSeconds(1));
         assertTrue(b.did(Step.KILL));
-        assertTrue(b.record.isEmpty());
+        assertEquals(0, b.told(EventCode.RENEWED_AGAIN));
     }
 
     @Test
     void whereAnotherHoldsTheLeaseItStops() {
         Bench b = goingOn();
-        b.peerHolds(1);
-        b.storeAnswers = true;
+        b.peerHolds();
+        b.votersAnswer = true;
         b.advance(Duration.ofSeconds(1));
         assertTrue(b.did(Step.KILL));
     }
@@ -217,7 +217,7 @@ class PinningTest {
         Bench b = goingOn();
         b.ledgerAnswers = true;
         b.standbyAttached = true;
-        b.post(new Event.PeerContact(Contact.HEARD, b.now));
+        b.post(new Event.PeerContact(Contact.HEARD));
         b.post(new Event.Voters(false));
         b.advance(Duration.ofSeconds(5));
         assertTrue(
@@ -233,7 +233,7 @@ class PinningTest {
         b.post(new Event.Voters(false));
         b.advance(Duration.ofMillis(300));
         assertEquals(ALONE, b.turn().inSync());
-        b.storeAnswers = false;
+        b.votersAnswer = false;
         b.advance(Timers.FAST.lease());
         assertTrue(b.did(Step.KILL));
         assertEquals(0, b.told(EventCode.GOES_ON));
@@ -256,7 +256,7 @@ class PinningTest {
         loseMajority(b);
         b.advance(Duration.ofMinutes(1));
         assertEquals(Phase.ACTIVE, b.situation.phase());
-        b.storeAnswers = true;
+        b.votersAnswer = true;
         b.ledgerAnswers = true;
         b.post(new Event.Voters(false));
         b.advance(Duration.ofSeconds(2));
@@ -279,10 +279,11 @@ class PinningTest {
         b.recovery = new Recovery(settings(BETA, Settings.Data.NONE, false));
         LedgerEntry both = Bench.entry(ALPHA, Reason.NORMAL, Set.of());
         b.ledger = Optional.of(both.withInSync(ALONE));
-        b.peerHolds(1);
-        b.peer = Optional.empty();
+        b.peerHolds();
+b.peerRenewsLast(Timers.FAST.lease());
+b.peer = Optional.empty();
         b.post(new Event.Start());
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+        b.post(new Event.PeerContact(Contact.SILENT));
         b.advance(Duration.ofSeconds(20));
         return b;
     }
@@ -310,7 +311,7 @@ class PinningTest {
     void whoIsHeardToServeIsNotOffWhateverAnOperatorSays() {
         Bench b = kept();
         b.peer = Optional.of(new Event.PeerReport(Phase.ACTIVE, false, false));
-        b.post(new Event.PeerContact(Contact.HEARD, b.now));
+        b.post(new Event.PeerContact(Contact.HEARD));
         b.advance(Duration.ofMillis(300));
         b.post(new Event.Operator("1", OperatorAction.FAILOVER, true));
         b.advance(Duration.ofSeconds(5));

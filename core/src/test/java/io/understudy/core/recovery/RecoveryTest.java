@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -56,48 +57,48 @@ class RecoveryTest {
         after(Duration.ZERO, event);
     }
 
-    private static LeaseRecord alphaHolds(long sequence) {
-        return new LeaseRecord(Optional.of(ALPHA), new Epoch(2), sequence);
+    private static Event read(Optional<NodeName> holder, Duration left) {
+        return new Event.LeaseRead(Optional.of(new Lease(holder, new Epoch(2), left)));
     }
 
     /** Beta has watched alpha serve for a while and knows the ledger. */
     private void standingBy(LedgerEntry entry) {
         at(new Event.Start());
-        at(new Event.PeerContact(Contact.HEARD, now));
-        for (long i = 0; i < 16; i++) {
-            at(new Event.LeaseRead(Optional.of(alphaHolds(i))));
-            at(new Event.LedgerRead(Optional.of(entry)));
+        at(new Event.PeerContact(Contact.HEARD));
+        for (int i = 0; i < 16; i++) {
             after(Duration.ofMillis(250), new Event.Wake(false));
+            at(read(Optional.of(ALPHA), Timers.FAST.lease()));
+            at(new Event.LedgerRead(Optional.of(entry)));
         }
-        at(new Event.LeaseRead(Optional.of(alphaHolds(16))));
-        at(new Event.LedgerRead(Optional.of(entry)));
     }
 
+    /** Time passes, and the lease is not renewed. */
     private void unchangedFor(Duration time) {
         Moment until = now.plus(time);
+        Moment end = now.plus(situation.lease().left());
         while (now.isBefore(until) && situation.phase() == Phase.STANDBY) {
-            after(Duration.ofMillis(250), new Event.Wake(false));
+            after(Duration.ofMillis(10), new Event.Wake(false));
             if (situation.phase() == Phase.STANDBY) {
-                at(new Event.LeaseRead(situation.record()));
+                at(read(situation.lease().holder(), end.isAfter(now) ? end.since(now) : Duration.ZERO));
             }
         }
     }
 
     @Test
-    void a_lease_that_changes_is_not_challenged() {
+    void a_lease_that_is_renewed_is_not_claimed() {
         standingBy(entry(Set.of(ALPHA, BETA), false));
         assertEquals(Phase.STANDBY, situation.phase());
         assertTrue(recovery.obstacles(situation, now).contains(Obstacle.HOLDER_LIVES));
     }
 
     @Test
-    void a_record_unchanged_for_one_and_a_quarter_leases_is_challenged() {
+    void a_lease_that_has_run_out_is_claimed_with_the_next_epoch() {
         standingBy(entry(Set.of(ALPHA, BETA), false));
-        unchangedFor(Duration.ofMillis(2_250));
+        unchangedFor(Timers.FAST.lease().minusMillis(20));
         assertEquals(Phase.STANDBY, situation.phase());
-        unchangedFor(Duration.ofMillis(750));
+        unchangedFor(Duration.ofMillis(20));
         assertEquals(Phase.CLAIMING, situation.phase());
-        assertEquals(new Epoch(4), situation.epoch());
+        assertTrue(effects.contains(new Effect.HoldLease(new Epoch(3), Timers.FAST.lease())));
     }
 
     private static Event.Services volume(ServiceCondition condition) {
@@ -162,7 +163,7 @@ class RecoveryTest {
         standingBy(entry(Set.of(ALPHA, BETA), false));
         assertFalse(recovery.wouldReplaceHolder(situation, now), "failover is manual");
         recovery = new Recovery(settings(true));
-        at(new Event.LeaseRead(Optional.of(alphaHolds(17).released())));
+        at(read(Optional.empty(), Duration.ZERO));
         assertFalse(recovery.wouldReplaceHolder(situation, now), "nobody holds it");
     }
 
@@ -193,7 +194,7 @@ class RecoveryTest {
     @Test
     void what_was_stopped_on_purpose_is_not_taken_over() {
         standingBy(entry(Set.of(ALPHA, BETA), true));
-        at(new Event.LeaseRead(Optional.of(alphaHolds(17).released())));
+        at(read(Optional.empty(), Duration.ZERO));
         at(new Event.LedgerRead(Optional.of(entry(Set.of(ALPHA, BETA), true))));
         unchangedFor(Duration.ofSeconds(20));
         assertEquals(Phase.STANDBY, situation.phase());
@@ -210,20 +211,39 @@ class RecoveryTest {
     }
 
     @Test
-    void proof_of_death_lets_it_serve_before_the_store_has_elected() {
+    void a_proof_of_death_has_the_voters_asked_at_once_and_is_no_lease_by_itself() {
         standingBy(entry(Set.of(ALPHA, BETA), false));
-        Moment asked = now;
-        after(Duration.ofMillis(20), new Event.PeerContact(Contact.GONE, asked));
+        after(Duration.ofMillis(20), new Event.PeerContact(Contact.GONE));
+        assertTrue(effects.contains(new Effect.ReadLease()));
+        assertEquals(Phase.STANDBY, situation.phase());
+    }
+
+    /** The voters have freed the votes of alpha, which is gone, and beta asks for them. */
+    private void claiming() {
+        standingBy(entry(Set.of(ALPHA, BETA), false));
+        after(Duration.ofMillis(20), new Event.PeerContact(Contact.GONE));
+        at(read(Optional.of(ALPHA), Duration.ZERO));
         assertEquals(Phase.CLAIMING, situation.phase());
-        assertTrue(situation.provisional());
-        assertEquals(new Epoch(3), situation.epoch());
-        assertEquals(asked.plus(Timers.FAST.lease()), situation.validUntil());
+    }
+
+    private void given() {
+        claiming();
+        at(new Event.LeaseAnswered(LeaseOutcome.GIVEN));
+    }
+
+    @Test
+    void the_right_counts_from_before_the_claim_and_the_ledger_is_asked_after_the_votes() {
+        claiming();
+        Moment asked = now;
+        assertFalse(effects.contains(new Effect.ClaimLedger(new Epoch(3))));
+        after(Duration.ofMillis(40), new Event.LeaseAnswered(LeaseOutcome.GIVEN));
+        assertEquals(asked.plus(Timers.FAST.right()), situation.validUntil());
         assertTrue(effects.contains(new Effect.ClaimLedger(new Epoch(3))));
     }
 
     @Test
-    void an_unconfirmed_provisional_tenure_ends_with_everything_killed() {
-        proof_of_death_lets_it_serve_before_the_store_has_elected();
+    void a_tenure_that_is_not_renewed_while_it_starts_ends_with_everything_killed() {
+        given();
         LedgerEntry kept = entry(Set.of(ALPHA, BETA), false);
         at(new Event.LedgerClaimed(new Ledger.Claim(true, Optional.of(kept), new Epoch(3))));
         LedgerEntry mine =
@@ -235,7 +255,7 @@ class RecoveryTest {
         assertEquals(Set.of(BETA), mine.inSync());
         at(new Event.LedgerWritten(mine, Ledger.Written.STORED));
         assertEquals(Phase.ACTIVATING, situation.phase());
-        after(Timers.FAST.lease(), new Event.LeaseUnknown("election"));
+        after(Timers.FAST.right(), new Event.Wake(false));
         assertEquals(Phase.KILLING, situation.phase());
         assertTrue(
                 effects.stream()
@@ -243,60 +263,50 @@ class RecoveryTest {
     }
 
     @Test
-    void without_the_ledger_s_consent_a_provisional_claim_ends_and_says_why() {
-        proof_of_death_lets_it_serve_before_the_store_has_elected();
-        for (int i = 0; i < 10; i++) {
-            at(new Event.LedgerUnknown("no quorum"));
-            at(new Event.LeaseUnknown("no majority"));
-            after(Duration.ofMillis(250), new Event.PeerContact(Contact.GONE, now));
-        }
+    void a_claim_that_is_not_answered_is_given_up_and_says_why() {
+        claiming();
+        at(new Event.LeaseAnswered(LeaseOutcome.UNANSWERED));
         assertEquals(Phase.STANDBY, situation.phase());
+        assertTrue(effects.contains(new Effect.ReleaseLease()));
         assertTrue(recovery.obstacles(situation, now).contains(Obstacle.NO_MAJORITY));
     }
 
     @Test
-    void a_node_that_stops_while_claiming_gives_up_the_claim() {
-        proof_of_death_lets_it_serve_before_the_store_has_elected();
+    void a_node_that_stops_while_claiming_gives_the_votes_back() {
+        claiming();
         at(new Event.Stop(false));
-        at(new Event.LeaseUnknown("no majority"));
-        after(Timers.FAST.lease(), new Event.Wake(false));
-        assertTrue(situation.phase() == Phase.KILLING || situation.phase() == Phase.STOPPED);
-    }
-
-    @Test
-    void each_new_proof_lets_a_provisional_tenure_go_on() {
-        proof_of_death_lets_it_serve_before_the_store_has_elected();
-        LedgerEntry kept = entry(Set.of(ALPHA, BETA), false);
-        at(new Event.LedgerClaimed(new Ledger.Claim(true, Optional.of(kept), new Epoch(3))));
-        after(Duration.ofMillis(500), new Event.PeerContact(Contact.GONE, now));
-        assertTrue(situation.validUntil().isAfter(now.plus(Duration.ofMillis(1_400))));
+        at(new Event.LeaseAnswered(LeaseOutcome.GIVEN));
+        assertTrue(effects.contains(new Effect.ReleaseLease()));
+        assertFalse(situation.held());
+        assertFalse(effects.contains(new Effect.ClaimLedger(new Epoch(3))));
     }
 
     @Test
     void silence_alone_proves_nothing() {
         standingBy(entry(Set.of(ALPHA, BETA), false));
-        at(new Event.PeerContact(Contact.SILENT, now));
+        at(new Event.PeerContact(Contact.SILENT));
         assertEquals(Phase.STANDBY, situation.phase());
-        assertFalse(situation.provisional());
+        assertTrue(recovery.obstacles(situation, now).contains(Obstacle.HOLDER_LIVES));
     }
 
     @Test
     void without_a_majority_nobody_takes_over_and_says_so() {
         standingBy(entry(Set.of(ALPHA, BETA), false));
-        at(new Event.PeerContact(Contact.SILENT, now));
+        at(new Event.PeerContact(Contact.SILENT));
         for (int i = 0; i < 40; i++) {
             after(Duration.ofMillis(250), new Event.Wake(false));
-            at(new Event.LeaseUnknown("no majority"));
+            at(new Event.LeaseRead(Optional.empty()));
         }
         assertEquals(Phase.STANDBY, situation.phase());
         assertTrue(recovery.obstacles(situation, now).contains(Obstacle.NO_MAJORITY));
     }
 
     @Test
-    void a_refused_ledger_claim_ends_a_provisional_tenure_before_it_began() {
-        proof_of_death_lets_it_serve_before_the_store_has_elected();
+    void an_epoch_that_the_ledger_refuses_is_raised_with_the_voters_first() {
+        given();
         at(new Event.LedgerClaimed(new Ledger.Claim(false, Optional.empty(), new Epoch(8))));
-        assertEquals(Phase.STANDBY, situation.phase());
-        assertFalse(situation.held());
+        assertEquals(List.of(new Effect.HoldLease(new Epoch(9), Timers.FAST.lease())), effects);
+        at(new Event.LeaseAnswered(LeaseOutcome.GIVEN));
+        assertTrue(effects.contains(new Effect.ClaimLedger(new Epoch(9))));
     }
 }

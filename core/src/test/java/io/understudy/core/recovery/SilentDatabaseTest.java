@@ -62,7 +62,7 @@ class SilentDatabaseTest {
         b.databaseAnswers = false;
         b.advance(BLINK);
         b.peer = Optional.empty();
-        b.post(new Event.PeerContact(Contact.GONE, b.now));
+        b.post(new Event.PeerContact(Contact.GONE));
         b.advance(LONG);
         assertEquals(BOTH, b.turn().inSync());
     }
@@ -86,14 +86,14 @@ class SilentDatabaseTest {
         b.dataVolume = ServiceCondition.DOWN;
         b.advance(BLINK);
         b.peer = Optional.empty();
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+        b.post(new Event.PeerContact(Contact.SILENT));
         b.databaseRuns = false;
         b.effects.clear();
         b.advance(LONG);
         assertEquals(BOTH, b.turn().inSync());
         assertFalse(b.did(Step.DATABASE_PRIMARY));
         b.peer = Optional.of(new Event.PeerReport(Phase.STANDBY, true, false));
-        b.post(new Event.PeerContact(Contact.HEARD, b.now));
+        b.post(new Event.PeerContact(Contact.HEARD));
         b.advance(BLINK);
         assertEquals(BETA, b.turn().assigned());
     }
@@ -104,7 +104,7 @@ class SilentDatabaseTest {
         b.dataVolume = ServiceCondition.DOWN;
         b.advance(BLINK);
         b.peer = Optional.empty();
-        b.post(new Event.PeerContact(Contact.SILENT, b.now));
+        b.post(new Event.PeerContact(Contact.SILENT));
         b.databaseRuns = false;
         b.effects.clear();
         b.advance(LONG);

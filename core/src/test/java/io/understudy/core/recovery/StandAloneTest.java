@@ -9,7 +9,8 @@ import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.LeaseRecord;
+import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -41,7 +42,7 @@ class StandAloneTest {
     private Moment now = new Moment(1_000_000_000_000L);
     private Situation situation = Situation.begin(now);
     private Recovery recovery = pair(Settings.Data.CONTINUE);
-    private Optional<LeaseRecord> record = Optional.empty();
+    private Lease lease = Lease.NONE;
     private Optional<LedgerEntry> ledger = Optional.empty();
     private final Deque<Event> answers = new ArrayDeque<>();
     private final List<Effect> seen = new ArrayList<>();
@@ -69,11 +70,12 @@ class StandAloneTest {
     private void answer(Effect effect) {
         seen.add(effect);
         if (effect instanceof Effect.ReadLease) {
-            answers.add(new Event.LeaseRead(record));
-        } else if (effect instanceof Effect.WriteLease w) {
-            boolean applied = w.expected().equals(record);
-            record = applied ? Optional.of(w.next()) : record;
-            answers.add(new Event.LeaseWritten(applied));
+answers.add(new Event.LeaseRead(Optional.of(lease)));
+} else if (effect instanceof Effect.HoldLease hold) {
+lease = new Lease(Optional.of(ALPHA), hold.epoch(), Duration.ZERO);
+answers.add(new Event.LeaseAnswered(LeaseOutcome.GIVEN));
+} else if (effect instanceof Effect.ReleaseLease) {
+lease = new Lease(Optional.empty(), lease.epoch(), Duration.ZERO);
         } else if (effect instanceof Effect.ReadLedger) {
             answers.add(new Event.LedgerRead(ledger));
         } else if (effect instanceof Effect.ClaimLedger c) {
@@ -116,7 +118,7 @@ class StandAloneTest {
     private void together(Settings.Data data) {
         recovery = pair(data);
         tell(new Event.Start());
-        tell(new Event.PeerContact(Contact.HEARD, now));
+        tell(new Event.PeerContact(Contact.HEARD));
         pass(Duration.ofSeconds(6));
         standby(true);
         tell(new Event.PeerReport(Phase.STANDBY, true, false));
@@ -182,7 +184,7 @@ class StandAloneTest {
     void what_the_other_node_says_counts_no_more() {
         together(Settings.Data.CONTINUE);
         recovery = alone(Settings.Data.CONTINUE);
-        tell(new Event.PeerContact(Contact.GONE, now));
+        tell(new Event.PeerContact(Contact.GONE));
         standby(true);
         tell(new Event.PeerReport(Phase.ACTIVE, true, true));
         pass(Duration.ofSeconds(3));
@@ -263,7 +265,7 @@ class StandAloneTest {
         pass(Duration.ofSeconds(2));
         standby(false);
         recovery = pair(Settings.Data.CONTINUE);
-        tell(new Event.PeerContact(Contact.HEARD, now));
+        tell(new Event.PeerContact(Contact.HEARD));
         pass(Duration.ofSeconds(2));
         assertEquals(Set.of(ALPHA), ledger.orElseThrow().inSync());
         seen.clear();

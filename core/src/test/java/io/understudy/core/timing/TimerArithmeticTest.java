@@ -7,7 +7,6 @@ import io.understudy.core.time.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,12 +15,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TimerArithmeticTest {
 
+/** The numbers that the expected sentences name. */
+private static final Timers SPELLED = Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofSeconds(2), Timer.RENEW_EVERY, Duration.ofMillis(400), Timer.LEASE_MARGIN, Duration.ofMillis(250)));
+
+
     @Test
     void clientsWaitARandomTimeBetweenTwoLimits() {
         Timers timers =
                 Timers.FAST.with(
-                        java.util.Map.of(Timer.RELOGIN_LEAST, java.time.Duration.ofSeconds(5)),
-                        java.util.OptionalDouble.empty());
+                        java.util.Map.of(Timer.RELOGIN_LEAST, java.time.Duration.ofSeconds(5)));
         List<TimerArithmetic.Finding> findings = TimerArithmetic.check(timers);
         assertEquals(1, findings.size());
         TimerArithmetic.Finding finding = findings.get(0);
@@ -46,12 +48,10 @@ class TimerArithmeticTest {
         "proof-after, 150ms, proof-after, 'is 150ms < 2 x heartbeat-interval = 200ms'",
         "heartbeat-silence, 300ms, heartbeat-silence, 'is 300ms < 4 x heartbeat-interval = 400ms'",
         "proof-after, 900ms, heartbeat-silence, 'is 800ms, not more than proof-after 900ms'",
-        "heartbeat-silence, 4s, lease, 'is 2s: lease x challenge-factor = 2500ms <"
-                + " heartbeat-silence = 4s'",
         "renew-every, 600ms, renew-every, 'is 600ms: 3 x renew-every = 1800ms > lease -"
                 + " lease-margin = 2s - 250ms = 1750ms'",
         "lease-margin, 1200ms, lease-margin, 'is 1200ms > lease / 2 = 1s'",
-        "lease, 6s, lease-margin, 'is 250ms < lease / 20 = 300ms'",
+        
         "relax-after, 3s, relax-after, 'is 3s > lease = 2s'",
         "hand-over-limit, 1500ms, hand-over-limit, 'is 1500ms < 4 x renew-every = 1600ms'",
         "service-delay, 100ms, service-delay, 'is 100ms < probe-interval = 500ms'",
@@ -65,10 +65,7 @@ class TimerArithmeticTest {
                         .filter(t -> t.key().equals(key))
                         .findFirst()
                         .orElseThrow();
-        Timers timers =
-                Timers.FAST.with(
-                        Map.of(timer, DurationText.parse(value).orElseThrow()),
-                        OptionalDouble.empty());
+Timers timers = SPELLED.with(Map.of(timer, DurationText.parse(value).orElseThrow()));
         List<TimerArithmetic.Finding> findings = TimerArithmetic.check(timers);
         assertTrue(
                 findings.stream()
@@ -80,21 +77,18 @@ class TimerArithmeticTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0, 1, 1.2, 5.1, Double.NaN, Double.POSITIVE_INFINITY, -1})
-    void refusesFactorsOutOfBounds(double factor) {
-        List<TimerArithmetic.Finding> findings =
-                TimerArithmetic.check(Timers.FAST.with(Map.of(), OptionalDouble.of(factor)));
-        assertEquals(List.of(Timer.CHALLENGE_FACTOR), findings.stream().map(f -> f.key()).toList());
-    }
-
-    @Test
-    void aChallengerMustHaveTimeToSeeARenewal() {
-        Timers timers =
-                Timers.FAST.with(
-                        Map.of(Timer.RENEW_EVERY, Duration.ofMillis(550)), OptionalDouble.of(1.25));
-        assertEquals(
-                "is 1.25: lease x (challenge-factor - 1) = 500ms < renew-every = 550ms",
-                TimerArithmetic.check(timers).get(0).problem().toString());
+    @CsvSource({
+        // lease, lease-margin, right: a sixth and 100 ms are kept, or the margin if that is more
+        "600, 100, 400",
+        "1200, 250, 900",
+        "1200, 300, 900",
+        "1200, 500, 700",
+        "60000, 4000, 49900",
+        "60000, 20000, 40000"
+    })
+    void theRightEndsBeforeTheVotesDo(long lease, long margin, long right) {
+        Timers timers = Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofMillis(lease), Timer.LEASE_MARGIN, Duration.ofMillis(margin)));
+        assertEquals(Duration.ofMillis(right), timers.right());
     }
 
     @Test
@@ -103,8 +97,7 @@ class TimerArithmeticTest {
                 List.of(),
                 TimerArithmetic.check(
                         Timers.FAST.with(
-                                Map.of(Timer.SERVICE_DELAY, Duration.ZERO),
-                                OptionalDouble.empty())));
+                                Map.of(Timer.SERVICE_DELAY, Duration.ZERO))));
     }
 
     @ParameterizedTest

@@ -76,15 +76,6 @@ class TimingPageTest {
                                     text(timer.least()),
                                     text(timer.most())));
         }
-        table.append(
-                String.format(
-                        Locale.ROOT,
-                        "| `%s` | %s | %s | %s | %s |%n",
-                        Timer.CHALLENGE_FACTOR,
-                        Timers.FAST.challengeFactor(),
-                        Timers.CLASSIC.challengeFactor(),
-                        TimerArithmetic.LEAST_CHALLENGE_FACTOR,
-                        TimerArithmetic.MOST_CHALLENGE_FACTOR));
         return table.toString();
     }
 
