@@ -194,6 +194,16 @@ public final class NodeApi {
         }
     }
 
+    /**
+     * Asks a part of the product through the node.
+     *
+     * @param path below {@code /api/v1/}
+     * @param json null for none
+     */
+    public Answer part(String method, String path, String json) throws IOException {
+        return send(method, "/api/v1/" + path, json, Duration.ofSeconds(20));
+    }
+
     /** Says who outside the cluster is told what is the matter, and who may read by SNMP. */
     public Answer notices(String settings) throws IOException {
         String body = "{\"settings\":" + settings + "}";
@@ -231,7 +241,13 @@ public final class NodeApi {
 
     /** Returns how many events of a code the log has by now. */
     public long told(String code) throws IOException {
-        return Pattern.compile("\"code\" *: *\"" + code + '"').matcher(events()).results().count();
+        String path = "/api/v1/events?limit=1000&code=" + code;
+        Answer answer = send("GET", path, null, Duration.ofSeconds(10));
+        if (answer.status() != 200) {
+            throw new IOException("no events: " + answer);
+        }
+        Pattern told = Pattern.compile("\"code\" *: *\"" + code + '"');
+        return told.matcher(answer.body()).results().count();
     }
 
     /** Returns the events from the first on, as the node prints them. */
