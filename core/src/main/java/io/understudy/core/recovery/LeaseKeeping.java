@@ -24,6 +24,7 @@ final class LeaseKeeping {
     static void read(Turn t, Optional<Lease> read) {
         Moment asked = t.s.leaseCall.map(Situation.LeaseCall::asked).orElse(t.now);
         t.s.leaseCall = Optional.empty();
+        boolean couldClaim = t.s.votersAnswer && t.s.lease.isFree();
         t.s.votersAnswer = read.isPresent();
         if (read.isEmpty()) {
             t.s.leaseDue = Moment.earlier(t.s.leaseDue, t.now.plus(RETRY));
@@ -50,6 +51,10 @@ final class LeaseKeeping {
                     t.s.leaseDue.isAfter(t.now)
                             ? Moment.earlier(end, t.now.plus(READ_EVERY))
                             : t.now;
+        }
+        if (!couldClaim && lease.isFree() && lease.holder().isEmpty() && t.s.heardByMain()) {
+            // The peer's turn does not pass while the voters give no vote, as after their start.
+            t.s.leaseSince = t.now;
         }
         t.s.lease = lease;
         t.s.leaseRead = t.now;
