@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +160,6 @@ class HostRulesTest {
                 Map.of(
                         Timer.LEASE, Duration.ofMillis(lease),
                         Timer.RENEW_EVERY, Duration.ofMillis(renewEvery));
-        return AddressArithmetic.longerLease(Timers.FAST.with(changes, OptionalDouble.empty()));
+        return AddressArithmetic.longerLease(Timers.FAST.with(changes));
     }
 }

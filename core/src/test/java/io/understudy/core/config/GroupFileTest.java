@@ -380,7 +380,7 @@ class GroupFileTest {
                                 .replace("fd00::100", "fd00::101"));
         assertEquals(
                 List.of(
-                        "~ campus.timers.lease: 2s -> 3s",
+                        "~ campus.timers.lease: " + Timers.FAST.byKey().get("lease") + " -> 3s",
                         "~ campus.instances[nms].addresses: [10.77.0.100/24 dev eth0, fd00::100/64"
                                 + " dev eth0] -> [10.77.0.100/24 dev eth0, fd00::101/64 dev eth0]",
                         "~ campus.instances[nms].services[web].delay: 5s -> 6s",

@@ -83,8 +83,8 @@ final class DrivenPair {
         after(1, new Event.PeerContact(Contact.HEARD));
         for (long i = 0; i < 16; i++) {
             Optional<NodeName> by = Optional.ofNullable(holder);
-Duration left = holder == null ? Duration.ZERO : Timers.FAST.lease();
-after(230, new Event.LeaseRead(Optional.of(new Lease(by, new Epoch(2), left))));
+            Duration left = holder == null ? Duration.ZERO : Timers.FAST.lease();
+            after(230, new Event.LeaseRead(Optional.of(new Lease(by, new Epoch(2), left))));
             after(10, new Event.LedgerRead(Optional.of(entry)));
             after(10, new Event.Wake(false));
         }
@@ -93,12 +93,15 @@ after(230, new Event.LeaseRead(Optional.of(new Lease(by, new Epoch(2), left))));
 
     DrivenPair contact(Contact contact) {
         after(5, new Event.PeerContact(contact));
-if (contact == Contact.GONE && situation.phase() == Phase.STANDBY) {
-// A proof of death frees the votes.
-Lease was = situation.lease();
-after(1, new Event.LeaseRead(Optional.of(new Lease(was.holder(), was.epoch(), Duration.ZERO))));
-}
-return this;
+        if (contact == Contact.GONE && situation.phase() == Phase.STANDBY) {
+            // A proof of death frees the votes.
+            Lease was = situation.lease();
+            after(
+                    1,
+                    new Event.LeaseRead(
+                            Optional.of(new Lease(was.holder(), was.epoch(), Duration.ZERO))));
+        }
+        return this;
     }
 
     /** Nobody holds the lease: takes it and serves. */

@@ -160,7 +160,9 @@ class LossPreviewTest {
         List<Sentence> said = LossPreview.sentences(view(), group(), instance());
         assertEquals(2, said.size(), "nothing of a second loss: " + said);
         assertEquals(
-                "If beta goes now, no majority is left and alpha stops serving within 2s.",
+                "If beta goes now, no majority is left and alpha stops serving within "
+                        + Timers.FAST.byKey().get("lease")
+                        + ".",
                 said.get(1).text());
     }
 

@@ -556,7 +556,7 @@ class SituationsTest {
     @Test
     void a_node_that_just_started_asks_voters_and_ledger_first() {
         DrivenPair beta = DrivenPair.node(BETA, true, false);
-beta.after(0, new Event.Start());
+        beta.after(0, new Event.Start());
         ExplanationView view =
                 Seen.nobody().from("beta").explain(NO_AGES, silent("alpha"), part(beta));
         assertEquals("L4", rule(view, "WATCHING"));

@@ -127,7 +127,10 @@ class InfoTest {
         assertEquals(null, value(info, 1, "virtual-address"));
         assertEquals("AUTOMATIC", value(info, 1, "failover-type"));
         assertEquals("MANUAL", value(info, 1, "failback-type"));
-        assertEquals("2.5", value(info, 1, "failover-wait-seconds"));
+        assertEquals(
+                Timers.FAST.lease().toMillis() / 1000.0,
+                Double.parseDouble(value(info, 1, "failover-wait-seconds")),
+                0.05);
         assertEquals("nms", value(info, 1, "database-name"));
         assertEquals("5432", value(info, 1, "database-port"));
         assertEquals("//10.77.0.1:5432/nms", value(info, 1, "primary-database-alias"));

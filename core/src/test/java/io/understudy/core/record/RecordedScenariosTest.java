@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Recorded decisions, as {@code understudy explain --export FILE} writes them, are decided again in the
- * same way. Put a new file into the directory to make it a test. After a change of the rules that
- * is meant, {@code -DargLine=-Dunderstudy.rewrite=true} writes down what is decided now: read the
- * difference before you keep it.
+ * Recorded decisions, as {@code understudy explain --export FILE} writes them, are decided again in
+ * the same way. Put a new file into the directory to make it a test. After a change of the rules
+ * that is meant, {@code -DargLine=-Dunderstudy.rewrite=true} writes down what is decided now: read
+ * the difference before you keep it.
  */
 class RecordedScenariosTest {
 

@@ -110,22 +110,29 @@ class ReplayTest {
             after(
                     200,
                     new Event.LeaseRead(
-                            Optional.of(new Lease(Optional.of(ALPHA), new Epoch(2), Timers.FAST.lease()))));
+                            Optional.of(
+                                    new Lease(
+                                            Optional.of(ALPHA),
+                                            new Epoch(2),
+                                            Timers.FAST.lease()))));
             after(10, new Event.LedgerRead(Optional.of(entry)));
             after(40, new Event.Wake(false));
         }
         after(100, new Event.StepEnded(1, StepOutcome.DONE, Optional.empty()));
         after(10, new Event.LedgerRead(Optional.of(entry)));
         after(10, new Event.PeerContact(Contact.GONE));
-        after(1, new Event.LeaseRead(Optional.of(new Lease(Optional.of(ALPHA), new Epoch(2), Duration.ZERO))));
-assertEquals(Phase.CLAIMING, situation.phase());
-after(1, new Event.LeaseAnswered(LeaseOutcome.GIVEN));
+        after(
+                1,
+                new Event.LeaseRead(
+                        Optional.of(new Lease(Optional.of(ALPHA), new Epoch(2), Duration.ZERO))));
+        assertEquals(Phase.CLAIMING, situation.phase());
+        after(1, new Event.LeaseAnswered(LeaseOutcome.GIVEN));
         after(5, new Event.LedgerClaimed(new Ledger.Claim(true, Optional.of(entry), Epoch.NONE)));
         LedgerEntry first = written();
         after(5, new Event.LedgerWritten(first, Ledger.Written.STORED));
         assertEquals(Phase.ACTIVATING, situation.phase());
         after((int) Timers.FAST.renewEvery().toMillis(), new Event.Wake(false));
-after(5, new Event.LeaseAnswered(LeaseOutcome.UNANSWERED));
+        after(5, new Event.LeaseAnswered(LeaseOutcome.UNANSWERED));
         after(5, new Event.StepEnded(2, StepOutcome.UNKNOWN, Optional.of("it hung")));
         after(5, new Event.Operator("op-1", OperatorAction.FAILOVER, true));
         after(5, new Event.Stop(false));

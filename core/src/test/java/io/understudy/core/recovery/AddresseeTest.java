@@ -2,13 +2,9 @@ package io.understudy.core.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.understudy.core.lease.Epoch;
-import io.understudy.core.lease.Lease;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.timing.Timers;
-import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,15 +32,16 @@ class AddresseeTest {
     void the_node_acts_that_can_bring_it_about(
             String asked, String holder, String other, OperatorAction action, String acts) {
         Bench b = new Bench(NodeName.of(asked), Timers.FAST, true, false);
+        if (holder.equals("-")) {
+            b.votersWait(Timers.FAST.lease());
+        } else {
+            b.peerHolds();
+        }
         boolean heard = !other.equals("unheard");
         b.post(new Event.PeerContact(heard ? Contact.HEARD : Contact.SILENT));
         if (heard) {
             b.post(new Event.PeerReport(Phase.valueOf(other), true, false));
         }
-        Optional<NodeName> named =
-                holder.equals("-") ? Optional.empty() : Optional.of(NodeName.of(holder));
-        Duration left = named.isPresent() ? Timers.FAST.lease() : Duration.ZERO;
-b.post(new Event.LeaseRead(Optional.of(new Lease(named, new Epoch(2), left))));
         assertEquals(acts, Addressee.of(action, b.recovery.settings(), b.situation).value());
     }
 }

@@ -67,11 +67,11 @@ final class Bench {
     final Set<Step> failing = EnumSet.noneOf(Step.class);
 
     /** A step that does not end before {@link #endSlowStep}. */
-Optional<Step> slow = Optional.empty();
+    Optional<Step> slow = Optional.empty();
 
-private Optional<Effect.Execute> unfinished = Optional.empty();
+    private Optional<Effect.Execute> unfinished = Optional.empty();
 
-// What came of it.
+    // What came of it.
     final List<Effect> effects = new ArrayList<>();
     final List<LedgerEntry> entries = new ArrayList<>();
 
@@ -173,7 +173,9 @@ private Optional<Effect.Execute> unfinished = Optional.empty();
     }
 
     void post(Event event) {
-        if (event instanceof Event.PeerContact c && c.contact() == Contact.GONE && lease().isHeldBy(other())) {
+        if (event instanceof Event.PeerContact c
+                && c.contact() == Contact.GONE
+                && lease().isHeldBy(other())) {
             // A proof of death frees the votes.
             peerRenewsLast(Duration.ZERO);
         }
@@ -200,7 +202,9 @@ private Optional<Effect.Execute> unfinished = Optional.empty();
         } else if (effect instanceof Effect.ClaimLedger c) {
             post(new Event.LedgerClaimed(new Ledger.Claim(true, ledger, c.epoch())));
         } else if (effect instanceof Effect.WriteLedger w) {
-            ledger = Optional.of(w.entry());
+            if (written == Ledger.Written.STORED) {
+                ledger = Optional.of(w.entry());
+            }
             entries.add(w.entry());
             post(new Event.LedgerWritten(w.entry(), written));
         } else if (effect instanceof Effect.Execute e) {
@@ -225,15 +229,15 @@ private Optional<Effect.Execute> unfinished = Optional.empty();
     }
 
     void endSlowStep() {
-slow = Optional.empty();
-execute(unfinished.orElseThrow());
-}
+        slow = Optional.empty();
+        execute(unfinished.orElseThrow());
+    }
 
-private void execute(Effect.Execute e) {
-if (slow.equals(Optional.of(e.step()))) {
-unfinished = Optional.of(e);
-return;
-}
+    private void execute(Effect.Execute e) {
+        if (slow.equals(Optional.of(e.step()))) {
+            unfinished = Optional.of(e);
+            return;
+        }
         boolean fails = failing.contains(e.step());
         switch (e.step()) {
             case DATABASE_CREATE, DATABASE_PRIMARY, DATABASE_STANDBY -> databaseRuns = !fails;

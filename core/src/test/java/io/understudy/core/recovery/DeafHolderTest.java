@@ -57,15 +57,15 @@ class DeafHolderTest {
 
     @Test
     void voters_that_answer_late_delay_it_no_longer_than_until_then() {
-// A lease that outlasts the silence.
-Timers timers = Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofSeconds(4)));
-Bench b = Bench.serving(ALPHA, timers, false, Reason.NORMAL);
-b.votersAnswer = false;
-lose(b);
-b.advance(timers.relaxAfter().plus(Duration.ofMillis(500)));
-assertFalse(b.did(Step.REPLICATE_ASYNC));
-b.votersAnswer = true;
-b.advance(Duration.ofMillis(500));
+        // A lease that outlasts the silence.
+        Timers timers = Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofSeconds(4)));
+        Bench b = Bench.serving(ALPHA, timers, false, Reason.NORMAL);
+        b.votersAnswer = false;
+        lose(b);
+        b.advance(timers.relaxAfter().plus(Duration.ofMillis(500)));
+        assertFalse(b.did(Step.REPLICATE_ASYNC));
+        b.votersAnswer = true;
+        b.advance(Duration.ofMillis(500));
         assertTrue(b.did(Step.REPLICATE_ASYNC));
     }
 }

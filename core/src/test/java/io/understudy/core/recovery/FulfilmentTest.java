@@ -88,7 +88,7 @@ class FulfilmentTest {
         b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
         b.peer = Optional.empty();
         b.peerHolds();
-b.peerRenewsLast(timers.lease());
+        b.peerRenewsLast(timers.lease());
         b.post(new Event.Start());
         b.advance(timers.lease().plusSeconds(5));
         assertEquals(Phase.STANDBY, b.situation.phase());
@@ -200,6 +200,8 @@ b.peerRenewsLast(timers.lease());
     @Test
     void a_resync_is_refused_where_there_is_nothing_to_copy() {
         Bench nobody = following();
+        nobody.ledger =
+                Optional.of(nobody.turn().withAssigned(ALPHA, Reason.GRACEFUL_SHUTDOWN, true));
         nobody.released(new Epoch(2));
         nobody.peer = Optional.of(new Event.PeerReport(Phase.STANDBY, true, false));
         nobody.post(new Event.Wake(true));
@@ -220,7 +222,7 @@ b.peerRenewsLast(timers.lease());
         b.peerHolds(new Epoch(9));
         b.post(new Event.Wake(true));
         b.peer = Optional.of(new Event.PeerReport(Phase.ACTIVATING, false, true));
-b.advance(Duration.ofSeconds(95));
+        b.advance(Duration.ofSeconds(95));
         assertEquals(NO_ANSWER, answers(b), "a database and services may take two minutes each");
         peerIs(b, Phase.ACTIVE, false, false);
         assertEquals(DONE, answers(b));

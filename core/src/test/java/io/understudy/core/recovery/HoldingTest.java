@@ -120,7 +120,7 @@ class HoldingTest {
         Bench b = standby(Reason.NORMAL);
         hold(b, Duration.ofMinutes(5));
         b.peer = Optional.empty();
-b.peerRenewsLast(Timers.FAST.lease());
+        b.peerRenewsLast(Timers.FAST.lease());
         b.post(new Event.PeerContact(Contact.SILENT));
         b.advance(Duration.ofMinutes(1));
         b.post(new Event.PeerContact(Contact.GONE));
@@ -136,7 +136,7 @@ b.peerRenewsLast(Timers.FAST.lease());
         Bench b = standby(Reason.NORMAL);
         hold(b, Duration.ofMinutes(5));
         b.peer = Optional.empty();
-b.peerRenewsLast(Timers.FAST.lease());
+        b.peerRenewsLast(Timers.FAST.lease());
         b.post(new Event.PeerContact(Contact.SILENT));
         b.advance(Duration.ofMinutes(1));
         b.post(new Event.Hold(Optional.empty()));
@@ -199,9 +199,9 @@ b.peerRenewsLast(Timers.FAST.lease());
 
     /** The peer serves and renews for ten seconds. */
     private static void serveOn(Bench b, long epoch) {
-b.peerHolds(new Epoch(epoch));
-b.advance(Duration.ofSeconds(10));
-}
+        b.peerHolds(new Epoch(epoch));
+        b.advance(Duration.ofSeconds(10));
+    }
 
     @Test
     void a_copy_is_not_made_to_follow_on_a_volume_that_has_failed() {

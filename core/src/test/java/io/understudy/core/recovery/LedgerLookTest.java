@@ -40,7 +40,7 @@ class LedgerLookTest {
     /** The peer renews, so that nothing else happens. */
     private static long looks(Bench b) {
         int before = b.effects.size();
-b.advance(MINUTE);
+        b.advance(MINUTE);
         assertEquals(Phase.STANDBY, b.situation.phase());
         return b.effects.stream().skip(before).filter(Effect.ReadLedger.class::isInstance).count();
     }

@@ -110,11 +110,9 @@ class MainLostTest {
         b.peerHolds();
         b.start();
         b.advance(Timers.FAST.renewEvery().multipliedBy(28));
-b.peerRenewsLast(Timers.FAST.lease());
+        b.peerRenewsLast(Timers.FAST.lease());
         Moment struck = b.now;
-        b.post(
-                new Event.PeerContact(
-                        directLives ? Contact.HEARD : Contact.SILENT, true, false));
+        b.post(new Event.PeerContact(directLives ? Contact.HEARD : Contact.SILENT, true, false));
         if (!directLives) {
             b.peer = Optional.empty();
         }
@@ -138,9 +136,7 @@ b.peerRenewsLast(Timers.FAST.lease());
         b.start();
         b.released(new Epoch(2));
         Moment struck = b.now;
-        b.post(
-                new Event.PeerContact(
-                        directLives ? Contact.HEARD : Contact.SILENT, true, false));
+        b.post(new Event.PeerContact(directLives ? Contact.HEARD : Contact.SILENT, true, false));
         while (b.situation.phase() != Phase.ACTIVE) {
             assertTrue(b.now.since(struck).toSeconds() < 60);
             b.advance(Duration.ofMillis(50));

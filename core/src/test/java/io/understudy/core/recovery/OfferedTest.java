@@ -126,7 +126,7 @@ class OfferedTest {
                     case STANDBY -> failed ? NodePhase.FAILED : NodePhase.STANDBY;
                     case CLAIMING, ACTIVATING -> NodePhase.TAKING;
                     case ACTIVE -> failed ? NodePhase.FAILED : NodePhase.ACTIVE;
-                    case DEACTIVATING,  KILLING -> NodePhase.LEAVING;
+                    case DEACTIVATING, KILLING -> NodePhase.LEAVING;
                     case STOPPED -> NodePhase.STOPPED;
                 };
         return new NodeFacts(Optional.of(seen), able || phase != Phase.STANDBY, false, false);

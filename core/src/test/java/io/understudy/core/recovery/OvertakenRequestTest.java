@@ -27,7 +27,7 @@ class OvertakenRequestTest {
         b.post(new Event.PeerContact(Contact.SILENT));
         assertEquals(Optional.empty(), b.ask(action), "it waits until the lease is over");
         b.peerHolds(new Epoch(3));
-b.post(new Event.Wake(true));
+        b.post(new Event.Wake(true));
         b.advance(MOMENT);
         return b.effects.stream()
                 .filter(Effect.Conclude.class::isInstance)

@@ -182,7 +182,7 @@ class PinningTest {
         b.votersAnswer = true;
         b.advance(Duration.ofSeconds(3));
         assertTrue(b.lease().isHeldBy(ALPHA));
-assertTrue(b.situation.beyondLease(), "without the ledger's consent");
+        assertTrue(b.situation.beyondLease(), "without the ledger's consent");
         b.ledgerAnswers = true;
         b.advance(Duration.ofSeconds(1));
         assertTrue(b.lease().isHeldBy(ALPHA));
@@ -197,6 +197,18 @@ assertTrue(b.situation.beyondLease(), "without the ledger's consent");
         b.released(Epoch.NONE);
         b.votersAnswer = true;
         b.ledgerAnswers = true;
+        b.ledger =
+                Optional.of(
+                        new LedgerEntry(
+                                DEMO,
+                                new Epoch(9),
+                                0,
+                                BETA,
+                                Set.of(BETA),
+                                BETA,
+                                Reason.ON_ADMIN_REQUEST,
+                                false,
+                                Set.of()));
         b.written = Ledger.Written.REFUSED;
         b.advance(Duration.ofSeconds(1));
         assertTrue(b.did(Step.KILL));
@@ -280,8 +292,8 @@ assertTrue(b.situation.beyondLease(), "without the ledger's consent");
         LedgerEntry both = Bench.entry(ALPHA, Reason.NORMAL, Set.of());
         b.ledger = Optional.of(both.withInSync(ALONE));
         b.peerHolds();
-b.peerRenewsLast(Timers.FAST.lease());
-b.peer = Optional.empty();
+        b.peerRenewsLast(Timers.FAST.lease());
+        b.peer = Optional.empty();
         b.post(new Event.Start());
         b.post(new Event.PeerContact(Contact.SILENT));
         b.advance(Duration.ofSeconds(20));

@@ -79,7 +79,10 @@ class RecoveryTest {
         while (now.isBefore(until) && situation.phase() == Phase.STANDBY) {
             after(Duration.ofMillis(10), new Event.Wake(false));
             if (situation.phase() == Phase.STANDBY) {
-                at(read(situation.lease().holder(), end.isAfter(now) ? end.since(now) : Duration.ZERO));
+                at(
+                        read(
+                                situation.lease().holder(),
+                                end.isAfter(now) ? end.since(now) : Duration.ZERO));
             }
         }
     }

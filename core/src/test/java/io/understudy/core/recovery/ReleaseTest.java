@@ -19,98 +19,98 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Rule STOP_FIRST: the votes are given back once nothing serves here, and never before. */
 class ReleaseTest {
 
-private static final Effect RELEASE = new Effect.ReleaseLease();
-private static final Duration MOMENT = Duration.ofMillis(400);
+    private static final Effect RELEASE = new Effect.ReleaseLease();
+    private static final Duration MOMENT = Duration.ofMillis(400);
 
-private static Bench serving() {
-Bench b = Bench.serving(ALPHA, Timers.FAST, false, Reason.NORMAL);
-assertEquals(Phase.ACTIVE, b.situation.phase());
-assertFalse(b.effects.contains(RELEASE));
-return b;
-}
+    private static Bench serving() {
+        Bench b = Bench.serving(ALPHA, Timers.FAST, false, Reason.NORMAL);
+        assertEquals(Phase.ACTIVE, b.situation.phase());
+        assertFalse(b.effects.contains(RELEASE));
+        return b;
+    }
 
-@ParameterizedTest
-@EnumSource(names = {"SERVICES_STOP", "DATABASE_STOP"})
-void a_holder_that_moves_keeps_and_renews_its_lease_until_all_has_stopped(Step slow) {
-Bench b = serving();
-b.slow = Optional.of(slow);
-b.ask(OperatorAction.SWITCHOVER);
-b.advance(Timers.FAST.lease().multipliedBy(2));
-assertEquals(Phase.DEACTIVATING, b.situation.phase());
-assertFalse(b.effects.contains(RELEASE));
-b.endSlowStep();
-assertTrue(b.effects.contains(RELEASE));
-assertEquals(0, b.told(EventCode.LEASE_LOST));
-}
+    @ParameterizedTest
+    @EnumSource(names = {"SERVICES_STOP", "DATABASE_STOP"})
+    void a_holder_that_moves_keeps_and_renews_its_lease_until_all_has_stopped(Step slow) {
+        Bench b = serving();
+        b.slow = Optional.of(slow);
+        b.ask(OperatorAction.SWITCHOVER);
+        b.advance(Timers.FAST.lease().multipliedBy(2));
+        assertEquals(Phase.DEACTIVATING, b.situation.phase());
+        assertFalse(b.effects.contains(RELEASE));
+        b.endSlowStep();
+        assertTrue(b.effects.contains(RELEASE));
+        assertEquals(0, b.told(EventCode.LEASE_LOST));
+    }
 
-@Test
-void a_holder_that_is_not_renewed_releases_when_the_kill_has_ended() {
-Bench b = serving();
-b.slow = Optional.of(Step.KILL);
-b.votersAnswer = false;
-b.advance(Timers.FAST.right());
-assertEquals(Phase.KILLING, b.situation.phase());
-b.advance(MOMENT);
-assertFalse(b.effects.contains(RELEASE));
-b.endSlowStep();
-assertTrue(b.effects.contains(RELEASE), "or a deaf holder keeps the standby waiting");
-}
+    @Test
+    void a_holder_that_is_not_renewed_releases_when_the_kill_has_ended() {
+        Bench b = serving();
+        b.slow = Optional.of(Step.KILL);
+        b.votersAnswer = false;
+        b.advance(Timers.FAST.right());
+        assertEquals(Phase.KILLING, b.situation.phase());
+        b.advance(MOMENT);
+        assertFalse(b.effects.contains(RELEASE));
+        b.endSlowStep();
+        assertTrue(b.effects.contains(RELEASE), "or a deaf holder keeps the standby waiting");
+    }
 
-@Test
-void a_kill_that_fails_releases_nothing() {
-Bench b = serving();
-b.failing.add(Step.KILL);
-b.votersAnswer = false;
-b.advance(Timers.FAST.lease().multipliedBy(3));
-assertEquals(Phase.KILLING, b.situation.phase());
-assertFalse(b.effects.contains(RELEASE));
-b.failing.clear();
-b.advance(MOMENT);
-assertTrue(b.effects.contains(RELEASE));
-}
+    @Test
+    void a_kill_that_fails_releases_nothing() {
+        Bench b = serving();
+        b.failing.add(Step.KILL);
+        b.votersAnswer = false;
+        b.advance(Timers.FAST.lease().multipliedBy(3));
+        assertEquals(Phase.KILLING, b.situation.phase());
+        assertFalse(b.effects.contains(RELEASE));
+        b.failing.clear();
+        b.advance(MOMENT);
+        assertTrue(b.effects.contains(RELEASE));
+    }
 
-@Test
-void a_holder_that_is_killing_asks_for_no_votes() {
-Bench b = serving();
-b.slow = Optional.of(Step.KILL);
-b.votersAnswer = false;
-b.advance(Timers.FAST.right());
-b.effects.clear();
-b.votersAnswer = true;
-b.advance(Timers.FAST.lease().multipliedBy(3));
-assertEquals(List.of(), b.holds());
-}
+    @Test
+    void a_holder_that_is_killing_asks_for_no_votes() {
+        Bench b = serving();
+        b.slow = Optional.of(Step.KILL);
+        b.votersAnswer = false;
+        b.advance(Timers.FAST.right());
+        b.effects.clear();
+        b.votersAnswer = true;
+        b.advance(Timers.FAST.lease().multipliedBy(3));
+        assertEquals(List.of(), b.holds());
+    }
 
-@Test
-void a_refused_renewal_ends_the_tenure_before_its_right_does() {
-Bench b = serving();
-b.slow = Optional.of(Step.KILL);
-b.peerHolds(new Epoch(9));
-b.advance(Timers.FAST.renewEvery());
-assertEquals(Phase.KILLING, b.situation.phase());
-assertEquals(1, b.told(EventCode.LEASE_LOST));
-assertTrue(b.effects.contains(new Effect.Guard(b.situation.epoch(), Optional.empty())));
-assertFalse(b.effects.contains(RELEASE));
-b.endSlowStep();
-assertEquals(Phase.STANDBY, b.situation.phase());
-}
+    @Test
+    void a_refused_renewal_ends_the_tenure_before_its_right_does() {
+        Bench b = serving();
+        b.slow = Optional.of(Step.KILL);
+        b.peerHolds(new Epoch(9));
+        b.advance(Timers.FAST.renewEvery());
+        assertEquals(Phase.KILLING, b.situation.phase());
+        assertEquals(1, b.told(EventCode.LEASE_LOST));
+        assertTrue(b.effects.contains(new Effect.Guard(b.situation.epoch(), Optional.empty())));
+        assertFalse(b.effects.contains(RELEASE));
+        b.endSlowStep();
+        assertEquals(Phase.STANDBY, b.situation.phase());
+    }
 
-@Test
-void a_claim_in_vain_is_released_and_its_epoch_not_used_again() {
-Bench b = new Bench(ALPHA, Timers.FAST, true, false);
-b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
-b.peerIsFirst = true;
-b.start();
-b.advance(MOMENT);
-assertEquals(1, b.holds().size());
-Effect.HoldLease inVain = b.holds().get(0);
-assertTrue(b.effects.indexOf(RELEASE) > b.effects.indexOf(inVain));
-assertEquals(List.of(), b.entries);
-assertFalse(b.did(Step.DATABASE_PRIMARY));
-b.released(Epoch.NONE);
-b.post(new Event.Wake(true));
-b.advance(MOMENT);
-assertEquals(Phase.ACTIVE, b.situation.phase());
-assertTrue(inVain.epoch().isBefore(b.situation.epoch()));
-}
+    @Test
+    void a_claim_in_vain_is_released_and_its_epoch_not_used_again() {
+        Bench b = new Bench(ALPHA, Timers.FAST, true, false);
+        b.ledger = Optional.of(Bench.entry(ALPHA, Reason.NORMAL, Set.of()));
+        b.peerIsFirst = true;
+        b.start();
+        b.advance(MOMENT);
+        assertEquals(1, b.holds().size());
+        Effect.HoldLease inVain = b.holds().get(0);
+        assertTrue(b.effects.indexOf(RELEASE) > b.effects.indexOf(inVain));
+        assertEquals(List.of(), b.entries);
+        assertFalse(b.did(Step.DATABASE_PRIMARY));
+        b.released(Epoch.NONE);
+        b.post(new Event.Wake(true));
+        b.advance(MOMENT);
+        assertEquals(Phase.ACTIVE, b.situation.phase());
+        assertTrue(inVain.epoch().isBefore(b.situation.epoch()));
+    }
 }

@@ -70,12 +70,12 @@ class StandAloneTest {
     private void answer(Effect effect) {
         seen.add(effect);
         if (effect instanceof Effect.ReadLease) {
-answers.add(new Event.LeaseRead(Optional.of(lease)));
-} else if (effect instanceof Effect.HoldLease hold) {
-lease = new Lease(Optional.of(ALPHA), hold.epoch(), Duration.ZERO);
-answers.add(new Event.LeaseAnswered(LeaseOutcome.GIVEN));
-} else if (effect instanceof Effect.ReleaseLease) {
-lease = new Lease(Optional.empty(), lease.epoch(), Duration.ZERO);
+            answers.add(new Event.LeaseRead(Optional.of(lease)));
+        } else if (effect instanceof Effect.HoldLease hold) {
+            lease = new Lease(Optional.of(ALPHA), hold.epoch(), Duration.ZERO);
+            answers.add(new Event.LeaseAnswered(LeaseOutcome.GIVEN));
+        } else if (effect instanceof Effect.ReleaseLease) {
+            lease = new Lease(Optional.empty(), lease.epoch(), Duration.ZERO);
         } else if (effect instanceof Effect.ReadLedger) {
             answers.add(new Event.LedgerRead(ledger));
         } else if (effect instanceof Effect.ClaimLedger c) {

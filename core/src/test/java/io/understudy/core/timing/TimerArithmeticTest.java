@@ -15,9 +15,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TimerArithmeticTest {
 
-/** The numbers that the expected sentences name. */
-private static final Timers SPELLED = Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofSeconds(2), Timer.RENEW_EVERY, Duration.ofMillis(400), Timer.LEASE_MARGIN, Duration.ofMillis(250)));
-
+    /** The numbers that the expected sentences name. */
+    private static final Timers SPELLED =
+            Timers.FAST.with(
+                    Map.of(
+                            Timer.LEASE,
+                            Duration.ofSeconds(2),
+                            Timer.RENEW_EVERY,
+                            Duration.ofMillis(400),
+                            Timer.LEASE_MARGIN,
+                            Duration.ofMillis(250)));
 
     @Test
     void clientsWaitARandomTimeBetweenTwoLimits() {
@@ -51,7 +58,6 @@ private static final Timers SPELLED = Timers.FAST.with(Map.of(Timer.LEASE, Durat
         "renew-every, 600ms, renew-every, 'is 600ms: 3 x renew-every = 1800ms > lease -"
                 + " lease-margin = 2s - 250ms = 1750ms'",
         "lease-margin, 1200ms, lease-margin, 'is 1200ms > lease / 2 = 1s'",
-        
         "relax-after, 3s, relax-after, 'is 3s > lease = 2s'",
         "hand-over-limit, 1500ms, hand-over-limit, 'is 1500ms < 4 x renew-every = 1600ms'",
         "service-delay, 100ms, service-delay, 'is 100ms < probe-interval = 500ms'",
@@ -65,7 +71,7 @@ private static final Timers SPELLED = Timers.FAST.with(Map.of(Timer.LEASE, Durat
                         .filter(t -> t.key().equals(key))
                         .findFirst()
                         .orElseThrow();
-Timers timers = SPELLED.with(Map.of(timer, DurationText.parse(value).orElseThrow()));
+        Timers timers = SPELLED.with(Map.of(timer, DurationText.parse(value).orElseThrow()));
         List<TimerArithmetic.Finding> findings = TimerArithmetic.check(timers);
         assertTrue(
                 findings.stream()
@@ -87,7 +93,13 @@ Timers timers = SPELLED.with(Map.of(timer, DurationText.parse(value).orElseThrow
         "60000, 20000, 40000"
     })
     void theRightEndsBeforeTheVotesDo(long lease, long margin, long right) {
-        Timers timers = Timers.FAST.with(Map.of(Timer.LEASE, Duration.ofMillis(lease), Timer.LEASE_MARGIN, Duration.ofMillis(margin)));
+        Timers timers =
+                Timers.FAST.with(
+                        Map.of(
+                                Timer.LEASE,
+                                Duration.ofMillis(lease),
+                                Timer.LEASE_MARGIN,
+                                Duration.ofMillis(margin)));
         assertEquals(Duration.ofMillis(right), timers.right());
     }
 
@@ -96,8 +108,7 @@ Timers timers = SPELLED.with(Map.of(timer, DurationText.parse(value).orElseThrow
         assertEquals(
                 List.of(),
                 TimerArithmetic.check(
-                        Timers.FAST.with(
-                                Map.of(Timer.SERVICE_DELAY, Duration.ZERO))));
+                        Timers.FAST.with(Map.of(Timer.SERVICE_DELAY, Duration.ZERO))));
     }
 
     @ParameterizedTest
