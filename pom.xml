@@ -35,9 +35,13 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The platform: one version each, changed together (docs/decisions). -->
+    <!-- The platform, changed together (docs/decisions): the code is compiled against the app
+         server for Java 17 and what it carries, and runs on that for Java 21 and later too. -->
     <payara.version>6.2025.10</payara.version>
     <hazelcast.version>5.3.8</hazelcast.version>
+    <payara7.version>7.2026.11</payara7.version>
+    <payara7.hazelcast.version>5.7.0</payara7.hazelcast.version>
+    <payara7.jackson.version>2.22.4</payara7.jackson.version>
     <jackson.version>2.20.0</jackson.version>
     <jakartaee.version>10.0.0</jakartaee.version>
     <microprofile.version>6.1</microprofile.version>
@@ -294,32 +298,11 @@
           <configuration>
             <parameters>true</parameters>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
-              <arg>-Werror</arg>
               <!-- Otherwise the JVM makes code for each string put together when it is first reached:
                    a node's first move took some 200 ms longer. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:BanJNDI:OFF -Xep:UnusedVariable:WARN -Xep:UnusedMethod:WARN -Xep:DefaultCharset:WARN -Xep:StringCaseLocaleUsage:WARN -Xep:StreamResourceLeak:WARN -Xep:InvalidLink:WARN</arg>
-                </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -397,6 +380,48 @@
   </repositories>
 
   <profiles>
+    <!-- Each JDK has warnings of its own, and Error Prone knows none that is newer than itself: the
+         code is held to those of the oldest, so that a user's build works with every later one. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <jdk>17</jdk>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
+                  <arg>-Werror</arg>
+                </compilerArgs>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
+                      <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:BanJNDI:OFF -Xep:UnusedVariable:WARN -Xep:UnusedMethod:WARN -Xep:DefaultCharset:WARN -Xep:StringCaseLocaleUsage:WARN -Xep:StreamResourceLeak:WARN -Xep:InvalidLink:WARN</arg>
+                    </compilerArgs>
+                    <annotationProcessorPaths>
+                      <path>
+                        <groupId>com.google.errorprone</groupId>
+                        <artifactId>error_prone_core</artifactId>
+                        <version>${errorprone.version}</version>
+                      </path>
+                    </annotationProcessorPaths>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <id>slow</id>
       <properties>

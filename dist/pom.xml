@@ -94,6 +94,14 @@
                   <artifactId>payara-micro</artifactId>
                   <version>${payara.version}</version>
                   <outputDirectory>${project.build.directory}</outputDirectory>
+                  <destFileName>payara-micro-6.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>fish.payara.extras</groupId>
+                  <artifactId>payara-micro</artifactId>
+                  <version>${payara7.version}</version>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <destFileName>payara-micro-7.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -107,7 +115,6 @@
               <artifactItems>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-core</artifactId><version>${project.version}</version></artifactItem>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-cluster</artifactId><version>${project.version}</version></artifactItem>
-                <artifactItem><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></artifactItem>
@@ -149,8 +156,10 @@
                 <argument>-cp</argument>
                 <argument>${distribution}/lib/cli/*</argument>
                 <argument>io.understudy.cli.node.ServerJars</argument>
-                <argument>${project.build.directory}/payara-micro.jar</argument>
-                <argument>${distribution}/lib/server</argument>
+                <argument>${project.build.directory}/payara-micro-6.jar</argument>
+                <argument>${distribution}/lib/server-6</argument>
+                <argument>${project.build.directory}/payara-micro-7.jar</argument>
+                <argument>${distribution}/lib/server-7</argument>
               </arguments>
             </configuration>
           </execution>

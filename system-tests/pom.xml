@@ -87,6 +87,8 @@
 
   <properties>
     <skipTests>false</skipTests>
+    <!-- The JDK of the tests and of all that they start; with 21 or later nodes run on Payara 7. -->
+    <understudy.jdk>${java.home}</understudy.jdk>
   </properties>
 
   <build>
@@ -116,6 +118,10 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <jvm>${understudy.jdk}/bin/java</jvm>
+          <environmentVariables>
+            <JAVA_HOME>${understudy.jdk}</JAVA_HOME>
+          </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <understudy.home>${maven.multiModuleProjectDirectory}/target/dist</understudy.home>

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,10 +38,43 @@ class StartScriptTest {
         for (String one : locale) {
             builder.environment().put(one.split("=")[0], one.split("=")[1]);
         }
+        return output(builder);
+    }
+
+    private static String output(ProcessBuilder builder) throws IOException, InterruptedException {
         Process process = builder.redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), said);
         return said;
+    }
+
+    /** Java 17 is on the path; 21 and 25 are installed, and a runtime 26 without compiler. */
+    @ParameterizedTest
+    @CsvSource({
+        "'', status, 25",
+        "21, status, 21",
+        "'', node --config x, 25",
+        "'', node --config x --server /opt/payara6, 17",
+        "'', node --server=/opt/payara6, 17",
+    })
+    void takesJavaHomeElseTheNewestJdk(String home, String arguments, String taken)
+            throws Exception {
+        String script =
+                Files.readString(Path.of("../bin/understudy"))
+                        .replaceAll("for jdk in .*;", "for jdk in '" + root + "'/jvm/*;");
+        written("target/dist/.built", "");
+        for (String version : List.of("17", "21", "25", "26")) {
+            written("jvm/" + version + "/release", "JAVA_VERSION=\"" + version + ".0.1\"\nA=\"9\"\n");
+            written("jvm/" + version + "/bin/java", "#!/bin/sh\nprintf " + version + "\n");
+            written("jvm/" + version + "/bin/javac", "");
+        }
+        Files.delete(root.resolve("jvm/26/bin/javac"));
+        List<String> command = new ArrayList<>(List.of("sh", written("bin/understudy", script).toString()));
+        command.addAll(List.of(arguments.split(" ")));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().merge("PATH", root + "/jvm/17/bin:", (path, first) -> first + path);
+        builder.environment().put("JAVA_HOME", home.isEmpty() ? "" : root + "/jvm/" + home);
+        assertEquals(taken, output(builder));
     }
 
     @Test

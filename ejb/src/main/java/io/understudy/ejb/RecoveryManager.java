@@ -40,10 +40,14 @@ public class RecoveryManager implements RunningNode {
     /** Names the file with the cluster's secret. */
     public static final String SECRET = "understudy.secret.file";
 
+    /** Names Hazelcast's file; without it this app server is in no data grid. */
+    private static final String GRID = "understudy.grid.file";
+
     private static final System.Logger LOG = System.getLogger(RecoveryManager.class.getName());
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
 
+    private final DataGrid grid = new DataGrid();
     private volatile NodeRuntime runtime;
     private volatile boolean exiting;
 
@@ -56,17 +60,28 @@ public class RecoveryManager implements RunningNode {
             return;
         }
         try {
-
             runtime =
                     new NodeRuntime(
                             read(Path.of(file)),
                             Path.of(System.getProperty(DATA)),
                             Path.of(System.getProperty(SECRET)),
+                            grid,
                             this::exit);
+            Optional.ofNullable(System.getProperty(GRID))
+                    .ifPresent(settings -> join(Path.of(settings), runtime.access()));
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "the node cannot start: " + e.getMessage(), e);
             exit();
         }
+    }
+
+    private void join(Path settings, NodeAccess node) {
+        GridEvents events =
+                new GridEvents(
+                        node.node(),
+                        (code, details) -> node.tell(Optional.empty(), "INFO", code, details),
+                        (code, details) -> node.tell(Optional.empty(), "WARNING", code, details));
+        grid.join(settings, System.getProperties(), events);
     }
 
     private static NodeConfiguration read(Path file) throws IOException {
@@ -91,6 +106,7 @@ public class RecoveryManager implements RunningNode {
             exiting = true;
             present.end(STOP_LIMIT);
         }
+        grid.close();
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.understudy.host.thread.Pools;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
+import io.understudy.node.access.WorkLock;
 import io.understudy.node.address.AddressChecks;
 import io.understudy.node.audit.AuditTrail;
 import io.understudy.node.configuration.Configurations;
@@ -108,7 +109,7 @@ public final class NodeRuntime implements AutoCloseable {
      * @param whenStopped run once all instances are down after {@link Recoveries#stop}
      * @throws IOException if a port, a file or the guard cannot be had: cause, next step
      */
-    public NodeRuntime(NodeConfiguration node, Path data, Path secretFile, Runnable whenStopped)
+    public NodeRuntime(NodeConfiguration node, Path data, Path secretFile, WorkLock lock, Runnable whenStopped)
             throws IOException {
         try {
             Secret secret = Secret.load(secretFile);
@@ -277,6 +278,7 @@ public final class NodeRuntime implements AutoCloseable {
                     Entrances.of(
                             node,
                             roster,
+                            lock,
                             Passwords.ROUNDS,
                             secret.ofNodes()::derive,
                             wall,

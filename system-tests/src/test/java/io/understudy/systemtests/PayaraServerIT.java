@@ -54,6 +54,7 @@ class PayaraServerIT {
     @BeforeAll
     void start() throws IOException {
         Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
+        Assumptions.assumeTrue(Runtime.version().feature() <= 21, "Payara Server 6 needs Java 17 or 21");
         long began = System.nanoTime();
         cluster = Cluster.startedOn(Path.of(System.getProperty("understudy.payara-server")));
         System.out.printf(
@@ -77,6 +78,7 @@ class PayaraServerIT {
     @Test
     @Order(1)
     void bothAreServersAndListenOnTheirOwnAddressOnly() throws Exception {
+        cluster.node(Layout.ALPHA).awaitTold("GRID_JOINED", 1);
         Set<String> expected = new TreeSet<>();
         for (String node : Layout.NODES) {
             long server = cluster.server(node);

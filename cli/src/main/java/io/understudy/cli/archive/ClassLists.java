@@ -49,9 +49,12 @@ public final class ClassLists {
         };
     }
 
-    /** The last line may be half written. */
+    /**
+     * The last line may be half written. Later JDKs note the application's classes too, with a
+     * source that the next start makes anew.
+     */
     private static List<String> whole(String text) {
-        return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        return text.substring(0, text.lastIndexOf('\n') + 1).lines().filter(line -> !line.contains(" source: ")).toList();
     }
 
     private static List<String> classes(File jar) throws IOException {

@@ -53,7 +53,7 @@ final class Archives {
                 directory,
                 "server",
                 List.of("-jar", distribution.payara().toString()),
-                distribution.jars("server"));
+                distribution.jars(Distribution.payaraJars()));
     }
 
     /** Returns where a process notes what it loads. */

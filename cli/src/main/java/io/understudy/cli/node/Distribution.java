@@ -30,9 +30,19 @@ public record Distribution(Path home) {
         return new Distribution(Path.of(home).toAbsolutePath());
     }
 
+    /** Returns the major version of the newest Payara Micro that runs on this process's Java. */
+    static int payaraMajor() {
+        return Runtime.version().feature() >= 21 ? 7 : 6;
+    }
+
+    /** Returns the directory under {@code lib} with the jars of that one. */
+    static String payaraJars() {
+        return "server-" + payaraMajor();
+    }
+
     /** Returns the app server. */
     public Path payara() {
-        return home.resolve("lib/server").resolve(ServerJars.START);
+        return home.resolve("lib").resolve(payaraJars()).resolve(ServerJars.START);
     }
 
     /** Returns the application. */

@@ -37,8 +37,9 @@ final class PayaraMicro implements AppServer {
         List<String> command = new ArrayList<>(Distribution.ownSession());
         command.add(Distribution.java());
         command.addAll(ServerCommand.SMALL);
-        command.addAll(List.of("-Xms64m", "-Xmx384m"));
-        command.addAll(parts.nodeOptions(run, ""));
+        command.addAll(ServerCommand.COLLECTOR);
+        command.addAll(List.of("-Xms192m", "-Xmx384m"));
+        command.addAll(parts.nodeOptions(run, "", Distribution.payaraMajor()));
         command.addAll(options);
         command.addAll(archive.options(Archives.classes(run)));
         // Its own launcher would say which jar names the others, and where they lie.
@@ -47,7 +48,8 @@ final class PayaraMicro implements AppServer {
         command.add("-Dfish.payara.micro.UnpackDir=" + jar.getParent());
         command.addAll(archive.program());
         command.addAll(List.of("--deploy", distribution.war().toString(), "--contextroot", "/"));
-        command.addAll(List.of("--hzconfigfile", distribution.config("hazelcast.xml").toString()));
+        // Its own Hazelcast would hold up the boot, and run commands for whoever joins it.
+        command.add("--nohazelcast");
         command.addAll(List.of("--port", Integer.toString(setup.node().httpPort())));
         command.addAll(List.of("--prebootcommandfile", boot.toString()));
         command.addAll(List.of("--logproperties", logging.toString()));

@@ -27,7 +27,7 @@ import java.util.Properties;
 final class PayaraServer implements AppServer {
 
     private static final String MAIN = "com.sun.enterprise.glassfish.bootstrap.ASMain";
-    private static final String MAJOR = "6";
+    private static final int MAJOR = 6;
 
     /** It reads its list of modules, kept under osgi-cache, as Java objects. */
     private static final String MODULE_CACHE = "org.jvnet.hk2.osgiadapter.*;";
@@ -219,12 +219,12 @@ final class PayaraServer implements AppServer {
         List<String> options = output.subList(2, main);
         List<String> command = new ArrayList<>(Distribution.ownSession());
         command.add(Distribution.java());
-        boolean chosen = options.stream().anyMatch(o -> o.matches("-XX:\\+Use\\w*GC"));
-        ServerCommand.SMALL.stream()
-                .filter(o -> !(chosen && o.endsWith("GC")))
-                .forEach(command::add);
+        command.addAll(ServerCommand.SMALL);
+        if (options.stream().noneMatch(o -> o.matches("-XX:\\+Use\\w*GC"))) {
+            command.addAll(ServerCommand.COLLECTOR);
+        }
         command.addAll(options);
-        command.addAll(new ServerCommand(setup, distribution).nodeOptions(run, MODULE_CACHE));
+        command.addAll(new ServerCommand(setup, distribution).nodeOptions(run, MODULE_CACHE, MAJOR));
         command.addAll(more);
         command.addAll(output.subList(main, end));
         return command;
@@ -236,10 +236,8 @@ final class PayaraServer implements AppServer {
         set(commands, LISTENERS + "http-listener-1.address", address);
         set(commands, LISTENERS + "http-listener-1.port", setup.node().httpPort());
         set(commands, LISTENERS + "admin-listener.address", address);
-        set(
-                commands,
-                "hazelcast-runtime-configuration.hazelcast-configuration-file",
-                distribution.config("hazelcast.xml"));
+        // Its own Hazelcast would hold up the boot, and run commands for whoever joins it.
+        set(commands, CONFIG + "hazelcast-config-specific-configuration.enabled", false);
         if (present) {
             // One of another version must not run before it is replaced.
             set(

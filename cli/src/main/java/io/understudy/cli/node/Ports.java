@@ -29,7 +29,8 @@ public final class Ports {
      */
     public static void check(NodeConfiguration node, Console console) {
         List<Need> needs = new ArrayList<>();
-        needs.add(new Need("cluster.port", node.clusterPort(), false));
+        // Its TCP port is the data grid's, without which a node runs all the same.
+        needs.add(new Need("cluster.port", node.clusterPort(), true));
         needs.add(new Need("cluster.port + 1", node.peerPort(), false));
         needs.add(new Need("cluster.port + 1", node.peerPort(), true));
         needs.add(new Need("cluster.port + 2", node.guardPort(), false));

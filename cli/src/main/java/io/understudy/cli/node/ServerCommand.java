@@ -12,37 +12,50 @@ import java.util.List;
 record ServerCommand(NodeSetup setup, Distribution distribution) {
 
     /**
-     * What may be read from the interconnect as a Java object. Hazelcast's own filter does not
-     * cover the serialiser that Payara installs. Payara itself copies what it binds to JNDI by
-     * serialising it, hence java.naming and the app server's own packages.
+     * The app server reads no other Java objects than these, wherever they come from. Payara copies
+     * what it binds to JNDI by serialising it, hence java.naming and its own packages.
      */
-    static final String SERIAL_FILTER =
+    private static final String SERIAL_FILTER =
             "maxdepth=64;maxrefs=100000;maxbytes=16777216;java.base/*;java.naming/*;java.sql/*;"
                     + "java.logging/*;java.management/*;com.hazelcast.**;fish.payara.**;"
                     + "org.glassfish.**;com.sun.enterprise.**;com.sun.ejb.**;jakarta.**;"
                     + "io.understudy.**;!*";
 
-    /** What Hazelcast asks for at its start, in its own words. */
-    private static final List<String> FOR_HAZELCAST =
-            List.of(
-                    "--add-modules=java.se",
-                    "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
-                    "--add-opens=java.base/java.lang=ALL-UNNAMED",
-                    "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                    "--add-opens=java.management/sun.management=ALL-UNNAMED",
-                    "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
-
     /** For a quick start and little memory. */
     static final List<String> SMALL =
             List.of(
                     "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
+                    // Else the whole heap is collected each time that classes take more room.
+                    "-XX:MetaspaceSize=256m",
                     // Counters for jstat, brought up to date 20 times a second in a file of /tmp:
                     // a disk that hangs would hold up the collector with it.
                     "-XX:-UsePerfData",
                     "-Xshare:auto",
                     "-XX:+ExitOnOutOfMemoryError",
                     "-Djava.awt.headless=true");
+
+    /**
+     * A lease is lost while the app server stands still. This collector cleans up old objects
+     * beside the work, where the serial one stops everything for it.
+     */
+    static final List<String> COLLECTOR =
+            List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50", "-XX:+ExplicitGCInvokesConcurrent");
+
+    /** The JDK warns of native libraries unless it is told, and will refuse them one day. */
+    private static final List<String> NATIVE =
+            Runtime.version().feature() < 24
+                    ? List.of()
+                    : List.of("--enable-native-access=ALL-UNNAMED");
+
+    /**
+     * The launcher has these from {@code bin/understudy} where it may use them: threads that keep
+     * leases and the collector's go before other work of the host. Nothing else does, so that no
+     * service inherits it.
+     */
+    private static final List<String> URGENT =
+            Boolean.getBoolean("understudy.urgent")
+                    ? List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=0")
+                    : List.of();
 
     /**
      * Once a second all threads would stand still to look whether there is something to tidy up,
@@ -58,9 +71,9 @@ record ServerCommand(NodeSetup setup, Distribution distribution) {
                             "-XX:AsyncDeflationInterval=5000");
 
     /**
-     * The JDK and Hazelcast hand answers on in the JDK's common pool; on hosts with one or two
-     * processors they take that for too small and begin a thread for each answer, dozens a second,
-     * each of which waits for a processor first.
+     * The JDK hands answers on in its common pool; on hosts with one or two processors it takes
+     * that for too small and begins a thread for each answer, dozens a second, each of which waits
+     * for a processor first.
      */
     private static final List<String> COMMON_POOL =
             Runtime.getRuntime().availableProcessors() > 2
@@ -74,78 +87,56 @@ record ServerCommand(NodeSetup setup, Distribution distribution) {
      * Returns what every virtual machine of a node is started with, whatever app server it is.
      *
      * @param alsoReads patterns of {@link #SERIAL_FILTER} before its own, each with a semicolon
+     * @param payara the app server's major version
      */
-    List<String> nodeOptions(Path run, String alsoReads) throws IOException {
-        Path temporary = Files.createDirectories(run.resolve("tmp"));
-        List<String> options = new ArrayList<>(FOR_HAZELCAST);
-        options.addAll(
-                List.of(
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-Djdk.serialFilter=" + alsoReads + JOBS_FILTER + SERIAL_FILTER,
-                        // Otherwise Payara itself resets the consensus store after a loss of
-                        // majority, and leases are forgotten without an operator's word.
-                        "-Dhazelcast.cp-subsystem.auto-promote=false"));
-        options.addAll(COMMON_POOL);
-        options.addAll(CALM);
-        options.addAll(properties());
+    List<String> nodeOptions(Path run, String alsoReads, int payara) throws IOException {
+        List<String> options = memberOptions(run);
+        options.add("-Djdk.serialFilter=" + alsoReads + JOBS_FILTER + SERIAL_FILTER);
+        options.addAll(NATIVE);
+        options.addAll(grid(payara));
         return options;
     }
 
-    /** Returns the witness's command: a small JVM with Hazelcast. */
+    /** Returns the witness's command: a small JVM. */
     List<String> witness(Path run, ClassArchive archive) throws IOException {
-        Path temporary = Files.createDirectories(run.resolve("tmp"));
-        List<String> archived = archive.options(Archives.classes(run));
-        List<String> command =
-                small("io.understudy.cluster.witness.WitnessMain", temporary, archived);
+        List<String> command = new ArrayList<>(Distribution.ownSession());
+        command.add(Distribution.java());
+        command.addAll(SMALL);
+        // All of so small a heap is collected in a moment.
+        command.addAll(List.of("-XX:+UseSerialGC", "-Xmx64m", "-Djdk.serialFilter=!*"));
+        command.addAll(memberOptions(run));
+        command.addAll(archive.options(Archives.classes(run)));
+        command.addAll(List.of("-cp", distribution.witnessClassPath()));
+        command.add("io.understudy.cluster.witness.WitnessMain");
+        command.addAll(List.of("--config", setup.file().toString()));
         command.addAll(List.of("--data", setup.data().toString()));
         return command;
     }
 
-    /** Returns the stand-in's command: as the witness's, and it keeps nothing. */
-    List<String> standIn(Path temporary) {
-        List<String> archived = new Archives(distribution, temporary).witness().options();
-        return small("io.understudy.cluster.witness.StandInMain", temporary, archived);
+    private List<String> memberOptions(Path run) throws IOException {
+        List<String> options = new ArrayList<>(COMMON_POOL);
+        options.addAll(CALM);
+        options.addAll(URGENT);
+        options.addAll(
+                List.of(
+                        "-Djava.io.tmpdir=" + Files.createDirectories(run.resolve("tmp")),
+                        "-Dunderstudy.node.file=" + setup.file(),
+                        "-Dunderstudy.data.directory=" + setup.data(),
+                        "-Dunderstudy.secret.file=" + setup.secret()));
+        return options;
     }
 
-    private List<String> small(String main, Path temporary, List<String> archived) {
-        List<String> command = new ArrayList<>(Distribution.ownSession());
-        command.add(Distribution.java());
-        command.addAll(SMALL);
-        command.addAll(FOR_HAZELCAST);
-        command.addAll(COMMON_POOL);
-        command.addAll(CALM);
-        command.addAll(archived);
-        command.addAll(
-                List.of(
-                        "-Xmx64m",
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-Djdk.serialFilter=" + SERIAL_FILTER));
-        command.addAll(properties());
-        command.addAll(
-                List.of(
-                        "-cp",
-                        distribution.witnessClassPath(),
-                        main,
-                        "--config",
-                        setup.file().toString()));
-        return command;
-    }
-
-    private List<String> properties() {
+    /** Returns Hazelcast's file and what it leaves open. */
+    private List<String> grid(int payara) {
         NodeConfiguration node = setup.node();
-        // The Hazelcast of a node that does not vote stays alone, under a name of its own.
-        String cluster =
-                node.isVoter() ? node.clusterName() : node.clusterName() + "-" + node.name();
         return List.of(
-                "-Dunderstudy.node.file=" + setup.file(),
-                "-Dunderstudy.data.directory=" + setup.data(),
-                "-Dunderstudy.secret.file=" + setup.secret(),
-                "-Dunderstudy.node.name=" + node.name(),
-                "-Dunderstudy.node.role=" + node.role().name().toLowerCase(java.util.Locale.ROOT),
-                "-Dunderstudy.node.address=" + node.address(),
-                "-Dunderstudy.cluster.name=" + cluster,
-                "-Dunderstudy.cluster.voters=" + (node.isVoter() ? node.voters().size() : 0),
-                "-Dunderstudy.cluster.members=" + String.join(",", node.storeMembers()),
-                "-Dunderstudy.cluster.port=" + node.clusterPort());
+                "-Dunderstudy.grid.file=" + distribution.config("hazelcast.xml"),
+                // Two versions of Hazelcast refuse each other: each has a grid of its own.
+                "-Dunderstudy.grid.name=" + node.clusterName() + "-" + payara,
+                "-Dunderstudy.grid.members=" + String.join(",", node.gridMembers()),
+                "-Dunderstudy.grid.address=" + node.address(),
+                "-Dunderstudy.grid.port=" + node.clusterPort(),
+                // The file is the distribution's own, and its schema is large.
+                "-Dhazelcast.config.schema.validation.enabled=false");
     }
 }

@@ -40,9 +40,11 @@ public final class ServerJars {
 
     private ServerJars() {}
 
-    /** Unpacks the jar of the first argument into the directory of the second. */
+    /** Unpacks each jar of the arguments into the directory that follows it. */
     public static void main(String[] arguments) throws IOException {
-        unpack(Path.of(arguments[0]), Path.of(arguments[1]));
+        for (int i = 0; i < arguments.length; i += 2) {
+            unpack(Path.of(arguments[i]), Path.of(arguments[i + 1]));
+        }
     }
 
     static void unpack(Path delivered, Path directory) throws IOException {

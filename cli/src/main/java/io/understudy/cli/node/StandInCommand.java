@@ -1,19 +1,26 @@
 package io.understudy.cli.node;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.cli.Console;
+import io.understudy.cli.ExitCode;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy stand-in}: takes the seat of a voter that is missing at a cold start. */
+/** {@code understudy stand-in}: tells scripts of version 0.1 that a cold start needs none. */
 @Command(name = "stand-in")
 public final class StandInCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Option(names = "--config", required = true, paramLabel = "FILE")
+    @Option(names = "--config", paramLabel = "FILE", descriptionKey = "no-effect")
+    @SuppressWarnings("unused")
     private Path config;
+
+    @Option(names = "--json")
+    private boolean json;
 
     public StandInCommand(Console console) {
         this.console = console;
@@ -21,6 +28,11 @@ public final class StandInCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new StandInProcess(console, Distribution.find(console)).run(config);
+        String note = console.messages().text("stand-in.nothing");
+        ObjectNode answer =
+                JsonNodeFactory.instance.objectNode().put("started", false).put("note", note);
+        console.out().println(json ? answer.toPrettyString() : note);
+        console.out().flush();
+        return ExitCode.DONE;
     }
 }

@@ -108,8 +108,9 @@ class PayaraServerTest {
             assertEquals(Distribution.java(), command.get(Distribution.ownSession().size()));
             assertEquals("true", command.get(command.size() - 1), command.toString());
             // The domain names a collector; two would end the virtual machine.
-            assertFalse(command.contains("-XX:+UseSerialGC"), command.toString());
-            assertTrue(command.contains("-XX:+UseG1GC"), command.toString());
+            assertEquals(
+                    List.of("-XX:+UseG1GC"),
+                    command.stream().filter(option -> option.endsWith("GC")).toList());
             Path domain = data.resolve("server/alpha/config/domain.xml");
             assertTrue(Files.readString(domain).contains("<jms-service type=\"REMOTE\""));
             Path passwords = data.resolve("server/passwords");

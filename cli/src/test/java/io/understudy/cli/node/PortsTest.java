@@ -33,6 +33,22 @@ class PortsTest {
     }
 
     @Test
+    void thePortOfTheDataGridMayBeTakenButNotThatOfTheLists() throws IOException {
+        InetAddress address = InetAddress.getByName(ADDRESS);
+        try (ServerSocket tcp = new ServerSocket(PORT, 1, address);
+                DatagramSocket udp = new DatagramSocket(new InetSocketAddress(address, PORT))) {
+            assertTrue(tcp.isBound() && udp.isBound());
+            List<String> refused =
+                    assertThrows(
+                                    Failure.class,
+                                    () -> Ports.check(node(ADDRESS), terminal.console()))
+                            .details();
+            assertEquals(1, refused.size(), refused.toString());
+            assertTrue(refused.get(0).startsWith("UDP port 23001"), refused.get(0));
+        }
+    }
+
+    @Test
     void namesEachPortThatIsTakenAndWhoHasIt() throws IOException {
         InetAddress address = InetAddress.getByName(ADDRESS);
         try (ServerSocket tcp = new ServerSocket(PORT + 2, 1, address);

@@ -75,6 +75,7 @@ public final class Guard implements AutoCloseable {
         this.addresses = host.keeper();
         this.ports = ports;
         this.thread = new Thread(this::enforce, "guard");
+        thread.setPriority(Thread.MAX_PRIORITY);
         thread.setDaemon(true);
         thread.start();
     }

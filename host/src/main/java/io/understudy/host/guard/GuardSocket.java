@@ -80,6 +80,7 @@ public final class GuardSocket implements AutoCloseable {
         server.bind(UnixDomainSocketAddress.of(path), 1);
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
         thread = new Thread(this::serve, "guard-socket");
+        thread.setPriority(Thread.MAX_PRIORITY);
         thread.setDaemon(true);
         thread.start();
     }

@@ -40,6 +40,8 @@ public final class Spawner implements AutoCloseable {
                     task -> {
                         Thread spawn = new Thread(task, "understudy-spawn");
                         spawn.setDaemon(true);
+                        // Children inherit it, and it would be that of the first caller.
+                        spawn.setPriority(Thread.NORM_PRIORITY);
                         return spawn;
                     });
     private final boolean setpriv;

@@ -1,6 +1,7 @@
 package io.understudy.node.people;
 
 import io.understudy.core.config.NodeConfiguration;
+import io.understudy.node.access.WorkLock;
 import io.understudy.node.face.People;
 import io.understudy.node.face.SignInSettings;
 import io.understudy.node.face.SignIns;
@@ -32,6 +33,7 @@ public record Entrances(
     /**
      * @param node this member
      * @param roster keeps everybody
+     * @param lock for reminders
      * @param rounds of new passwords
      * @param key returns 32 bytes for a purpose, the same on all members
      * @param warn gets a warning event: its code and its details
@@ -40,6 +42,7 @@ public record Entrances(
     public static Entrances of(
             NodeConfiguration node,
             Roster roster,
+            WorkLock lock,
             int rounds,
             Function<String, byte[]> key,
             Clock wall,
@@ -59,7 +62,7 @@ public record Entrances(
                 people,
                 signIns,
                 outsiders,
-                List.of(new TokenEnds(roster, wall, warn)::look, outsiders::look, latest::tell));
+                List.of(new TokenEnds(roster, lock, wall, warn)::look, outsiders::look, latest::tell));
     }
 
     /** Looks after everything, on a thread that may wait for others. */

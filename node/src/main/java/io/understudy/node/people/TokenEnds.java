@@ -2,6 +2,7 @@ package io.understudy.node.people;
 
 import io.understudy.core.people.ApiToken;
 import io.understudy.core.people.Roll;
+import io.understudy.node.access.WorkLock;
 import io.understudy.node.face.RefusedException;
 import java.time.Clock;
 import java.time.Instant;
@@ -11,13 +12,24 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Tells once of each token that it ends before long, whichever member notices first. */
-record TokenEnds(Roster roster, Clock wall, BiConsumer<String, Map<String, String>> tell) {
+record TokenEnds(Roster roster, WorkLock lock, Clock wall, BiConsumer<String, Map<String, String>> tell) {
 
     private static final System.Logger LOG = System.getLogger(TokenEnds.class.getName());
 
+    /** Nodes that notice at once would outbid each other at the voters. */
     void look() {
+        if (anyIsDue(wall.instant())) {
+            lock.hold("token-ends", this::remind);
+        }
+    }
+
+    private boolean anyIsDue(Instant now) {
+        return roster.roll().tokens().stream().anyMatch(token -> token.isToBeTold(now));
+    }
+
+    private void remind() {
         Instant now = wall.instant();
-        if (roster.roll().tokens().stream().noneMatch(token -> token.isToBeTold(now))) {
+        if (!anyIsDue(now)) {
             return;
         }
         List<ApiToken> due = new ArrayList<>();
