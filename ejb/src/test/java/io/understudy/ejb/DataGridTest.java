@@ -47,12 +47,18 @@ class DataGridTest {
         NodeConfiguration node =
                 NodeFile.read(
                                 Map.of(
-                                        "node.name", name,
-                                        "node.role", "primary",
-                                        "node.address", address,
-                                        "cluster.name", "theatre",
-                                        "cluster.port", Integer.toString(PORT),
-                                        "cluster.members", members))
+                                        "node.name",
+                                        name,
+                                        "node.role",
+                                        "primary",
+                                        "node.address",
+                                        address,
+                                        "cluster.name",
+                                        "theatre",
+                                        "cluster.port",
+                                        Integer.toString(PORT),
+                                        "cluster.members",
+                                        members))
                         .orThrow();
         Properties values = new Properties();
         values.setProperty("understudy.grid.name", "theatre");

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The durable memory of the cluster: each voter keeps the newest {@link LedgerEntry} of every
- * instance on its own disk, and what a majority keeps is never forgotten. The lease says who
- * may serve now; the ledger says what must be true of the one who does.
+ * instance on its own disk, and what a majority keeps is never forgotten. The lease says who may
+ * serve now; the ledger says what must be true of the one who does.
  *
  * <p>Contract, checked by {@code LedgerContract} against every adapter:
  *

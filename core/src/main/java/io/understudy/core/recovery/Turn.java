@@ -117,7 +117,7 @@ final class Turn {
 
     void holdLease() {
         s.leaseCall = Optional.of(new Situation.LeaseCall(now, s.epoch, timers().right()));
-        s.leaseDue = nextBeat(timers().renewEvery());
+        s.leaseDue = nextBeat(timers().renewal());
         add(new Effect.HoldLease(s.epoch, timers().lease()));
     }
 

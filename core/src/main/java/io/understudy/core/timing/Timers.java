@@ -171,4 +171,12 @@ public record Timers(
         Duration wanted = lease.minus(leaseMargin);
         return wanted.compareTo(safe) < 0 ? wanted : safe;
     }
+
+    /**
+     * Returns how often the holder renews: more often than asked where three tries would not fit.
+     */
+    public Duration renewal() {
+        Duration most = Duration.ofNanos(right().toNanos() / TimerArithmetic.RENEWALS_PER_LEASE);
+        return renewEvery.compareTo(most) < 0 ? renewEvery : most;
+    }
 }
