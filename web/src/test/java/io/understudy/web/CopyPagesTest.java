@@ -10,8 +10,6 @@ import io.understudy.core.time.DurationText;
 import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
-import java.time.Duration;
-import java.util.Map;
 import io.understudy.core.view.ClusterView;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.web.browser.Browser;
@@ -19,6 +17,7 @@ import io.understudy.web.copy.CopySamples;
 import io.understudy.web.node.Pair;
 import io.understudy.web.text.Texts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -168,7 +167,9 @@ class CopyPagesTest {
 
         browser.click("[data-what=classic]");
         showsOutageOf(Timers.CLASSIC);
-        assertEquals(DurationText.format(Timers.CLASSIC.lease()), browser.value("document.getElementById('lease').value").asText());
+        assertEquals(
+                DurationText.format(Timers.CLASSIC.lease()),
+                browser.value("document.getElementById('lease').value").asText());
         browser.click("[data-what=apply]");
         browser.until("document.getElementById('ask').open");
         browser.look("timers-apply");
