@@ -4,7 +4,7 @@
 
   <groupId>io.understudy</groupId>
   <artifactId>understudy</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Understudy</name>
   <description>Keeps a service alive on two servers: one plays, the other knows the part.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.understudy</groupId>
     <artifactId>understudy</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>understudy-host</artifactId>
   <packaging>jar</packaging>
