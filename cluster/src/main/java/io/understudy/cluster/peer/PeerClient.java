@@ -110,15 +110,6 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * As {@link #call}, but never by the direct link: for leases, which who cannot be reached by
-     * clients must not keep.
-     */
-    public <T, R> CompletionStage<R> callByMain(
-            NodeName peer, String path, T body, Class<R> reply, Duration limit) {
-        return ask(peer, routes.main(peer), peerPort, path, body, reply, limit);
-    }
-
-    /**
      * Calls with an empty body at another port of the peer's address, as the guard's.
      *
      * @param reply what the answer's JSON is read as; an empty answer gives null
@@ -206,8 +197,9 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * As {@link #channel}, but never by the direct link, like {@link #callByMain}, and also to a
-     * witness: for what {@link PeerServer#handleMemberChannel} hands over.
+     * As {@link #channel}, but also to a witness, for what {@link PeerServer#handleMemberChannel}
+     * hands over; and never by the direct link: a node that clients do not reach must keep no
+     * lease.
      */
     public PeerChannel channelByMain(NodeName peer, String path) {
         return channel(peer, path, routes.main(peer), false);

@@ -55,6 +55,7 @@ class SecondPathTest {
     private void serve(NodeConfiguration node) throws IOException {
         PeerServer server = keep(new PeerServer(node, SECRET, ""));
         server.handle("/greet", request -> "hello " + request.from());
+        server.handleMemberChannel("/lists", channel -> {});
         server.handleStream("/bytes", (request, out) -> out.write(BYTES));
         server.start();
     }
@@ -125,9 +126,7 @@ class SecondPathTest {
     void leasesAndProofOfDeathAreAskedForByTheNetworkOnly() throws Exception {
         serve(atDirect());
         observed(PathState.LOST, PathState.UP);
-        assertThrows(
-                PeerException.class,
-                () -> result(client.callByMain(BETA, "/greet", null, String.class, LIMIT)));
+        assertThrows(PeerException.class, () -> client.channelByMain(BETA, "/lists"));
         assertThrows(
                 PeerException.class,
                 () ->

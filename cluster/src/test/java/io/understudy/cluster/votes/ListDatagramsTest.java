@@ -14,6 +14,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
+import io.understudy.core.lease.LeaseMember;
 import io.understudy.core.lease.LeaseVoter;
 import io.understudy.core.lease.ListNumber;
 import io.understudy.core.node.NodeName;
@@ -35,7 +36,15 @@ class ListDatagramsTest {
     private final List<LeaseList> taken = new CopyOnWriteArrayList<>();
     private final List<LeaseAnswer> answers = new CopyOnWriteArrayList<>();
     private final LeaseVoter voter =
-            new LeaseVoter(WITNESS, Set.of(ALPHA, BETA, WITNESS), 1, new Moment(0), Duration.ZERO);
+            new LeaseMember(
+                            WITNESS,
+                            TestNodes.ALL,
+                            Set.copyOf(TestNodes.ALL),
+                            1,
+                            new Moment(0),
+                            Duration.ZERO)
+                    .voter()
+                    .orElseThrow();
 
     private ListDatagrams open(NodeName name, Secret secret) throws IOException {
         ListDatagrams opened = new ListDatagrams(nodes.node(name), secret);

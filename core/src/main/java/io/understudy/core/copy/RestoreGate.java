@@ -125,7 +125,9 @@ public final class RestoreGate {
                     Code.ENGINE_VERSION, set, live, theirs.engineVersion(), ours.engineVersion());
         }
         String version = theirs.productVersion();
+        // Every release opens what an earlier one wrote.
         return VersionSkew.between(version, ours.productVersion()).allowed()
+                        || VersionSkew.isEarlier(version, ours.productVersion())
                 ? Optional.empty()
                 : refuse(Code.PRODUCT_VERSION, set, live, version, ours.productVersion());
     }

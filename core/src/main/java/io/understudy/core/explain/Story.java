@@ -116,7 +116,7 @@ public final class Story {
         return switch (String.valueOf(effect.get("type"))) {
             case "Tell" ->
                     Optional.of(Sentences.of("event." + effect.get("code"), values(line, effect)));
-            case "WriteLease" -> claim(effect);
+            case "HoldLease" -> claim(line, effect);
             case "ClaimLedger" -> said("effect.ClaimLedger", "epoch", effect.get("epoch"));
             case "WriteLedger" -> written(effect.get("entry"));
             case "Execute" -> said("effect.Execute", "step", effect.get("step"));
@@ -142,12 +142,10 @@ public final class Story {
         return values;
     }
 
-    /** A claim; renewals and releases are no news. */
-    private static Optional<Sentence> claim(Map<?, ?> effect) {
-        return effect.get("next") instanceof Map<?, ?> next
-                        && next.get("holder") != null
-                        && "0".equals(String.valueOf(next.get("sequence")))
-                ? said("effect.claim", "epoch", next.get("epoch"))
+    /** A claim; renewals are no news. */
+    private static Optional<Sentence> claim(Recorded line, Map<?, ?> effect) {
+        return line.phase().equals("CLAIMING")
+                ? said("effect.claim", "epoch", effect.get("epoch"))
                 : Optional.empty();
     }
 

@@ -49,12 +49,6 @@ public final class LeaseVoter {
      * @param longest the longest lease that this voter ever gave, by its disk; zero: it never gave
      *     one
      */
-    public LeaseVoter(
-            NodeName self, Set<NodeName> voters, long life, Moment started, Duration longest) {
-        this(self, voters, life, started, longest, LeaseRules.STANDARD);
-    }
-
-    /** For tests that break a rule. */
     LeaseVoter(
             NodeName self,
             Set<NodeName> voters,

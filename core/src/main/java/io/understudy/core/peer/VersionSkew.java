@@ -1,5 +1,6 @@
 package io.understudy.core.peer;
 
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,14 @@ public enum VersionSkew {
         }
         int apart = Math.abs(first.get()[1] - second.get()[1]);
         return apart == 0 ? PATCH : apart == 1 ? MINOR : REFUSED;
+    }
+
+    /** Returns whether one is of an earlier minor or major version than the other. */
+    public static boolean isEarlier(String one, String other) {
+        Optional<int[]> later = numbers(other);
+        return numbers(one)
+                .flatMap(first -> later.map(second -> Arrays.compare(first, second) < 0))
+                .orElse(false);
     }
 
     /** Returns whether two members so far apart work together. */

@@ -60,6 +60,7 @@ class RestoreGateTest {
         "campus, nms/config_db, POSTGRESQL, 14.9,           0.5.0, ENGINE_VERSION",
         "campus, nms/config_db, POSTGRESQL, unknown,        0.5.0, ENGINE_VERSION",
         "campus, nms/config_db, POSTGRESQL, 15.8,           0.4.2, yes",
+        "campus, nms/config_db, POSTGRESQL, 15.8,           0.1.0-SNAPSHOT, yes",
         "campus, nms/config_db, POSTGRESQL, 15.8,           0.7.0, PRODUCT_VERSION",
         "campus, nms/config_db, POSTGRESQL, 15.8,           x,     PRODUCT_VERSION",
     })

@@ -30,7 +30,13 @@ class LeaseVoterTest {
 
     private static LeaseVoter starting(Duration longest) {
         LeaseVoter made =
-                new LeaseVoter(WITNESS, Set.of(ALPHA, BETA, WITNESS), 100, at(0), longest);
+                new LeaseVoter(
+                        WITNESS,
+                        Set.of(ALPHA, BETA, WITNESS),
+                        100,
+                        at(0),
+                        longest,
+                        LeaseRules.STANDARD);
         made.allow(LEASE);
         return made;
     }
@@ -220,7 +226,14 @@ class LeaseVoterTest {
     @Test
     void a_voter_that_has_just_started_itself_cannot_tell() {
         LeaseVoter again = starting(LEASE);
-        LeaseVoter young = new LeaseVoter(ALPHA, Set.of(ALPHA, BETA, WITNESS), 5, at(-500), LEASE);
+        LeaseVoter young =
+                new LeaseVoter(
+                        ALPHA,
+                        Set.of(ALPHA, BETA, WITNESS),
+                        5,
+                        at(-500),
+                        LEASE,
+                        LeaseRules.STANDARD);
         young.hear(another(BETA).take(asking(ALPHA, 5), at(0)), at(0));
         young.hear(another(WITNESS).take(asking(ALPHA, 5), at(0)), at(0));
         assertFalse(young.isStarting(at(1)));
@@ -246,7 +259,13 @@ class LeaseVoterTest {
 
     private static LeaseVoter another(NodeName name) {
         LeaseVoter made =
-                new LeaseVoter(name, Set.of(ALPHA, BETA, WITNESS), 50, at(-10_000), Duration.ZERO);
+                new LeaseVoter(
+                        name,
+                        Set.of(ALPHA, BETA, WITNESS),
+                        50,
+                        at(-10_000),
+                        Duration.ZERO,
+                        LeaseRules.STANDARD);
         made.allow(LEASE);
         return made;
     }

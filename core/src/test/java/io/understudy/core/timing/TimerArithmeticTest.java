@@ -101,6 +101,8 @@ class TimerArithmeticTest {
                                 Timer.LEASE_MARGIN,
                                 Duration.ofMillis(margin)));
         assertEquals(Duration.ofMillis(right), timers.right());
+        assertTrue(
+                timers.renewal().multipliedBy(3).compareTo(timers.right()) <= 0, "three tries fit");
     }
 
     @Test

@@ -168,6 +168,8 @@ public final class Configurations {
                 notices.add(notice("GOES_ON", Map.of("group", group.name())));
             }
         }
+        GroupFile.withChallengeFactor(YamlDocument.parse(document).orThrow().tree())
+                .forEach(group -> notices.add(notice("CHALLENGE_FACTOR", Map.of("group", group))));
         notices.addAll(DatabaseNotices.of(before, wanted));
         if (dryRun || same) {
             boolean interrupts = effects.stream().anyMatch(e -> e.kind().interrupts());
