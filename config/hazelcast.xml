@@ -25,7 +25,6 @@
     <property name="hazelcast.operation.response.thread.count">1</property>
     <property name="hazelcast.event.thread.count">1</property>
     <property name="hazelcast.io.thread.count">1</property>
-    <property name="hazelcast.io.balancer.interval.seconds">0</property>
 
     <!-- Nobody reads them, and collecting them costs an idle node. -->
     <property name="hazelcast.slow.operation.detector.enabled">false</property>

@@ -64,12 +64,15 @@ class StartScriptTest {
                         .replaceAll("for jdk in .*;", "for jdk in '" + root + "'/jvm/*;");
         written("target/dist/.built", "");
         for (String version : List.of("17", "21", "25", "26")) {
-            written("jvm/" + version + "/release", "JAVA_VERSION=\"" + version + ".0.1\"\nA=\"9\"\n");
+            written(
+                    "jvm/" + version + "/release",
+                    "JAVA_VERSION=\"" + version + ".0.1\"\nA=\"9\"\n");
             written("jvm/" + version + "/bin/java", "#!/bin/sh\nprintf " + version + "\n");
             written("jvm/" + version + "/bin/javac", "");
         }
         Files.delete(root.resolve("jvm/26/bin/javac"));
-        List<String> command = new ArrayList<>(List.of("sh", written("bin/understudy", script).toString()));
+        List<String> command =
+                new ArrayList<>(List.of("sh", written("bin/understudy", script).toString()));
         command.addAll(List.of(arguments.split(" ")));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().merge("PATH", root + "/jvm/17/bin:", (path, first) -> first + path);

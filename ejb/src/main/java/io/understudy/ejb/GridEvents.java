@@ -44,7 +44,9 @@ final class GridEvents implements MembershipListener {
 
     /** Every app server of the grid learns of it; the oldest, which comes first, tells. */
     private void tell(String code, MembershipEvent event) {
-        if (event.getMembers().stream().limit(1).anyMatch(Member::localMember)) {
+        boolean oldest =
+                event.getCluster().getMembers().stream().limit(1).anyMatch(Member::localMember);
+        if (oldest && !event.getMember().localMember()) {
             String members =
                     event.getMembers().stream()
                             .map(this::name)

@@ -19,7 +19,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +39,14 @@ class DataGridTest {
     private final BlockingQueue<Map.Entry<String, Map<String, String>>> told =
             new LinkedBlockingQueue<>();
 
+    /** Kept, as a logger that nobody holds forgets its level. */
+    private static final Logger HAZELCAST = Logger.getLogger("com.hazelcast");
+
+    @BeforeAll
+    static void quiet() {
+        HAZELCAST.setLevel(Level.SEVERE);
+    }
+
     @AfterEach
     void leave() {
         alpha.close();
@@ -47,12 +58,18 @@ class DataGridTest {
         NodeConfiguration node =
                 NodeFile.read(
                                 Map.of(
-                                        "node.name", name,
-                                        "node.role", "primary",
-                                        "node.address", address,
-                                        "cluster.name", "theatre",
-                                        "cluster.port", Integer.toString(PORT),
-                                        "cluster.members", members))
+                                        "node.name",
+                                        name,
+                                        "node.role",
+                                        "primary",
+                                        "node.address",
+                                        address,
+                                        "cluster.name",
+                                        "theatre",
+                                        "cluster.port",
+                                        Integer.toString(PORT),
+                                        "cluster.members",
+                                        members))
                         .orThrow();
         Properties values = new Properties();
         values.setProperty("understudy.grid.name", "theatre");

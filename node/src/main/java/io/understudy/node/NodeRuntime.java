@@ -109,7 +109,8 @@ public final class NodeRuntime implements AutoCloseable {
      * @param whenStopped run once all instances are down after {@link Recoveries#stop}
      * @throws IOException if a port, a file or the guard cannot be had: cause, next step
      */
-    public NodeRuntime(NodeConfiguration node, Path data, Path secretFile, WorkLock lock, Runnable whenStopped)
+    public NodeRuntime(
+            NodeConfiguration node, Path data, Path secretFile, WorkLock lock, Runnable whenStopped)
             throws IOException {
         try {
             Secret secret = Secret.load(secretFile);

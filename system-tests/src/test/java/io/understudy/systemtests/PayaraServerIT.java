@@ -54,7 +54,8 @@ class PayaraServerIT {
     @BeforeAll
     void start() throws IOException {
         Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
-        Assumptions.assumeTrue(Runtime.version().feature() <= 21, "Payara Server 6 needs Java 17 or 21");
+        Assumptions.assumeTrue(
+                Runtime.version().feature() <= 21, "Payara Server 6 needs Java 17 or 21");
         long began = System.nanoTime();
         cluster = Cluster.startedOn(Path.of(System.getProperty("understudy.payara-server")));
         System.out.printf(

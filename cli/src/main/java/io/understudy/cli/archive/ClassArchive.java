@@ -30,7 +30,8 @@ public record ClassArchive(Path directory, String kind, List<String> program, Li
     /**
      * An archive that does not fit is passed over without a word: the command works all the same.
      */
-    private static final String SILENT = Runtime.version().feature() < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off";
+    private static final String SILENT =
+            Runtime.version().feature() < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off";
 
     /** Returns the file; {@code bin/understudy} knows the name too. */
     public Path file() {

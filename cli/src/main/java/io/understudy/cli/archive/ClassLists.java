@@ -54,7 +54,10 @@ public final class ClassLists {
      * source that the next start makes anew.
      */
     private static List<String> whole(String text) {
-        return text.substring(0, text.lastIndexOf('\n') + 1).lines().filter(line -> !line.contains(" source: ")).toList();
+        return text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .filter(line -> !line.contains(" source: "))
+                .toList();
     }
 
     private static List<String> classes(File jar) throws IOException {

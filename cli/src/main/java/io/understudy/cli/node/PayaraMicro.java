@@ -78,15 +78,13 @@ final class PayaraMicro implements AppServer {
     private Path writeBoot() throws IOException {
         String network = "set configs.config.server-config.network-config.";
         String http = network + "protocols.protocol.http-listener.http.";
-        // Strangers need not learn what serves them.
         List<String> settings = new ArrayList<>(https(network));
+        settings.addAll(nameless(http));
         settings.addAll(
                 List.of(
                         network
                                 + "network-listeners.network-listener.http-listener.address="
                                 + setup.node().address(),
-                        http + "server-header=false",
-                        http + "xpowered-by=false",
                         // Looks every two seconds whether an application's files were replaced.
                         "set configs.config.server-config.admin-service.das-config"
                                 + ".dynamic-reload-enabled=false",
@@ -103,18 +101,27 @@ final class PayaraMicro implements AppServer {
             return List.of();
         }
         String protocol = network + "protocols.protocol.https-listener.";
-        return List.of(
-                network
-                        + "network-listeners.network-listener.https-listener.port="
-                        + setup.node().httpsPort(),
-                protocol + "http.server-header=false",
-                protocol + "http.xpowered-by=false",
-                // One protocol on both ports, and less of the server that strangers reach.
-                protocol + "http.http2-enabled=false",
-                // The app server's own one reads its key store once in a process's life.
-                protocol + "ssl.classname=org.glassfish.grizzly.config.ssl.JSSEImplementation",
-                protocol + "ssl.key-store=${understudy.data.directory}/access/https.p12",
-                protocol + "ssl.cert-nickname=https");
+        List<String> settings = new ArrayList<>(nameless(protocol + "http."));
+        settings.addAll(
+                List.of(
+                        network
+                                + "network-listeners.network-listener.https-listener.port="
+                                + setup.node().httpsPort(),
+                        // One protocol on both ports, and less of the server that strangers reach.
+                        protocol + "http.http2-enabled=false",
+                        // The app server's own one reads its key store once in a process's life.
+                        protocol
+                                + "ssl.classname=org.glassfish.grizzly.config.ssl.JSSEImplementation",
+                        protocol + "ssl.key-store=${understudy.data.directory}/access/https.p12",
+                        protocol + "ssl.cert-nickname=https"));
+        return settings;
+    }
+
+    /** Strangers need not learn what serves them. Payara 7 has no second header to say it. */
+    private static List<String> nameless(String http) {
+        return Distribution.payaraMajor() == 6
+                ? List.of(http + "server-header=false", http + "xpowered-by=false")
+                : List.of(http + "server-header=false");
     }
 
     private Path writeLogging() throws IOException {

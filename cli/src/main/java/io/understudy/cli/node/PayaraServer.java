@@ -224,7 +224,8 @@ final class PayaraServer implements AppServer {
             command.addAll(ServerCommand.COLLECTOR);
         }
         command.addAll(options);
-        command.addAll(new ServerCommand(setup, distribution).nodeOptions(run, MODULE_CACHE, MAJOR));
+        command.addAll(
+                new ServerCommand(setup, distribution).nodeOptions(run, MODULE_CACHE, MAJOR));
         command.addAll(more);
         command.addAll(output.subList(main, end));
         return command;

@@ -62,7 +62,10 @@ public record Entrances(
                 people,
                 signIns,
                 outsiders,
-                List.of(new TokenEnds(roster, lock, wall, warn)::look, outsiders::look, latest::tell));
+                List.of(
+                        new TokenEnds(roster, lock, wall, warn)::look,
+                        outsiders::look,
+                        latest::tell));
     }
 
     /** Looks after everything, on a thread that may wait for others. */

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Tells once of each token that it ends before long, whichever member notices first. */
-record TokenEnds(Roster roster, WorkLock lock, Clock wall, BiConsumer<String, Map<String, String>> tell) {
+record TokenEnds(
+        Roster roster, WorkLock lock, Clock wall, BiConsumer<String, Map<String, String>> tell) {
 
     private static final System.Logger LOG = System.getLogger(TokenEnds.class.getName());
 
