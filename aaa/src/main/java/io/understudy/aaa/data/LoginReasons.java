@@ -1,5 +1,6 @@
 package io.understudy.aaa.data;
 
+import io.understudy.aaa.directory.AccountObstacle;
 import io.understudy.aaa.view.LoginReason;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,24 @@ public final class LoginReasons {
                             "LIMIT_UNCHECKED",
                             6,
                             ".*; (the limit of sessions was not|sessions are limited only).*"),
-                    new Sentence("UNKNOWN_USER", 3, "no user of this name is known"),
+                    new Sentence("UNKNOWN_USER", 3, "no user of this name is known.*"),
+                    new Sentence(
+                            "DIRECTORY_METHOD",
+                            3,
+                            "the user is not in the tables, and the directory cannot check (?<method>\\S+): .*"),
+                    new Sentence(
+                            "EMPTY_PASSWORD",
+                            3,
+                            "the user is not in the tables, and the password is empty"),
+                    new Sentence("SEVERAL_USERS", 3, AccountObstacle.SEVERAL.words()),
+                    new Sentence("DISABLED", 4, AccountObstacle.DISABLED.words()),
+                    new Sentence("EXPIRED", 4, AccountObstacle.EXPIRED.words()),
+                    new Sentence("LOCKED", 4, AccountObstacle.LOCKED.words()),
+                    new Sentence("RESTRICTED", 4, AccountObstacle.RESTRICTED.words()),
+                    new Sentence("NO_GROUP", 4, AccountObstacle.NO_GROUP.words()),
+                    new Sentence(
+                            "EMPTY_GROUP", 4, "the group (?<name>.*) has no rules in the tables"),
+                    new Sentence("OLD_PASSWORD", 5, AccountObstacle.OLD_PASSWORD.words()),
                     new Sentence("WRONG_PASSWORD", 5, "the password is wrong"),
                     new Sentence("OTHER_SECRET", 2, "the password cannot be read: .*"),
                     new Sentence("NO_PASSWORD", 5, "the user has no password here"),

@@ -25,12 +25,14 @@ public record LoginVerdict(
         this(outcome, why, rule, answer, Optional.empty());
     }
 
-    /** The three ways in which a login ends. */
+    /** The ways in which a login ends. */
     public enum Outcome {
         ACCEPTED,
         REFUSED,
         /** The method has a second step. */
-        CHALLENGED
+        CHALLENGED,
+        /** This server cannot know: the device gets no answer, and asks the other one. */
+        UNKNOWN
     }
 
     /** Returns the verdict with more to say, and the same end. */

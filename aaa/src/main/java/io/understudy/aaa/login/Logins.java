@@ -15,30 +15,82 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Says yes or no to a login, and why. Two servers with the same policy say the same. */
 public final class Logins {
 
+    static final String GARBLED =
+            "the password cannot be read: the device seems to have another secret than here";
+
     private final SlowHashes hashes;
+    private final Optional<DirectoryUsers> directory;
     private final Supplier<String> noTunnels;
 
     /**
      * @param hashes remembers passwords that took long to check
      */
     public Logins(SlowHashes hashes) {
-        this(hashes, () -> "");
+        this(hashes, () -> "", Optional.empty());
     }
 
     /**
      * @param noTunnels why methods like PEAP cannot be had here, and what to do
+     * @param directory has the users whom the tables do not have, if the site has one
      */
-    public Logins(SlowHashes hashes, Supplier<String> noTunnels) {
+    public Logins(
+            SlowHashes hashes, Supplier<String> noTunnels, Optional<DirectoryUsers> directory) {
+        this.directory = directory;
         this.hashes = hashes;
         this.noTunnels = noTunnels;
     }
 
-    /** Decides a request that is proven to come from the device. */
+    /** Returns the directory if a user is to be looked for there. */
+    public Optional<DirectoryUsers> directoryOf(String name, Policy policy) {
+        return directory.filter(users -> policy.isStranger(name));
+    }
+
+    /** Returns the one name under which the sessions of a user count, however it is spelt. */
+    public String user(String name, Policy policy) {
+        return directoryOf(name, policy).isPresent() ? Policy.person(name) : policy.user(name);
+    }
+
+    /**
+     * Decides a request that is proven to come from the device: at once, or from another thread
+     * within four seconds if the directory is asked.
+     */
+    public CompletableFuture<LoginVerdict> ask(
+            Packet request, Device device, Policy policy, Instant now) {
+        Optional<DirectoryUsers> users = directoryOf(request.text(Attribute.USER_NAME), policy);
+        if (users.isPresent()
+                && request.first(Attribute.EAP_MESSAGE).isEmpty()
+                && shown(request, device).orElse(null) instanceof PlainPassword plain) {
+            return users.get()
+                    .logIn(request, plain.password(), policy, now)
+                    .thenApply(Logins::byDirectory);
+        }
+        return CompletableFuture.completedFuture(decide(request, device, policy, now));
+    }
+
+    /** Returns the verdict that follows from {@link DirectoryUsers#logIn}. */
+    public static LoginVerdict byDirectory(Optional<Entitlement> said) {
+        if (said.isEmpty()) {
+            return new LoginVerdict(Outcome.UNKNOWN, DirectoryUsers.SILENT, "", List.of());
+        }
+        return said.get()
+                .refusal()
+                .map(r -> LoginVerdict.refused(r.why(), r.rule()))
+                .orElseGet(
+                        () ->
+                                accepted(
+                                        "the password is right",
+                                        DirectoryUsers.RULE,
+                                        said.get(),
+                                        null));
+    }
+
+    /** Decides such a request by the tables alone. */
     public LoginVerdict decide(Packet request, Device device, Policy policy, Instant now) {
         if (request.first(Attribute.EAP_MESSAGE).isEmpty()) {
             return judge(request, policy, now, shown(request, device));
@@ -131,7 +183,10 @@ public final class Logins {
     private LoginVerdict judge(
             Packet request, Policy policy, Instant now, Optional<? extends Shown> shown) {
         String name = request.text(Attribute.USER_NAME);
-        Entitlement entitlement = policy.entitle(name, request, now);
+        Entitlement entitlement =
+                shown.isPresent() && directoryOf(name, policy).isPresent()
+                        ? notForDirectory(shown.get())
+                        : policy.entitle(name, request, now);
         LoginVerdict verdict =
                 entitlement
                         .refusal()
@@ -143,6 +198,15 @@ public final class Logins {
                     Outcome.REFUSED, verdict.why(), verdict.rule(), List.of(msChap.failure()));
         }
         return verdict;
+    }
+
+    /** A directory tells whether a password is right, and never what it is. */
+    private static Entitlement notForDirectory(Shown password) {
+        return Entitlement.refused(
+                "the user is not in the tables, and the directory cannot check "
+                        + password.method()
+                        + ": it needs the password itself, as by PAP or TTLS with PAP",
+                "");
     }
 
     /** A hardware address is no secret: it opens only where the device sees it. */
@@ -186,9 +250,7 @@ public final class Logins {
     }
 
     private static String wrong(Shown password) {
-        return password.isGarbled()
-                ? "the password cannot be read: the device seems to have another secret than here"
-                : "the password is wrong";
+        return password.isGarbled() ? GARBLED : "the password is wrong";
     }
 
     private static LoginVerdict cannotJudge(Shown password, KnownPassword stored) {

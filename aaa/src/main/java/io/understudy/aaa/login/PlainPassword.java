@@ -35,6 +35,10 @@ record PlainPassword(byte[] password, SlowHashes hashes) implements Shown {
 
     @Override
     public boolean isGarbled() {
+        return isGarbled(password);
+    }
+
+    static boolean isGarbled(byte[] password) {
         return new String(password, StandardCharsets.UTF_8)
                 .chars()
                 .anyMatch(c -> c == 0xfffd || Character.isISOControl(c));

@@ -30,7 +30,8 @@ public record Entitlement(
      */
     public record Refusal(String why, String rule) {}
 
-    static Entitlement refused(String why, String rule) {
+    /** Returns the word on a user who may not log in. */
+    public static Entitlement refused(String why, String rule) {
         return new Entitlement(
                 Optional.of(new Refusal(why, rule)),
                 Optional.empty(),

@@ -10,9 +10,12 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A snapshot of who may log in from where. It never changes, so any thread may ask it. */
 public final class Policy {
@@ -21,6 +24,7 @@ public final class Policy {
     private final Map<String, RuleSet> users;
     private final Map<String, RuleSet> groups;
     private final Map<String, List<String>> memberships = new HashMap<>();
+    private final Set<String> inLowerCase = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
 
     /**
@@ -46,6 +50,8 @@ public final class Policy {
                                         .computeIfAbsent(
                                                 key(row.username()), k -> new ArrayList<>())
                                         .add(row.groupname()));
+        users.keySet().forEach(name -> inLowerCase.add(name.toLowerCase(Locale.ROOT)));
+        memberships.keySet().forEach(name -> inLowerCase.add(name.toLowerCase(Locale.ROOT)));
     }
 
     private static Map<String, RuleSet> byKey(Map<String, RuleSet> sets) {
@@ -102,7 +108,33 @@ public final class Policy {
             gathering.add(own);
             further = own.fallThrough().orElse(true);
         }
-        for (String group : further ? groupsOfUser : List.<String>of()) {
+        if (further) {
+            gather(groupsOfUser, gathering);
+        }
+        return gathering.result();
+    }
+
+    /**
+     * Returns what the rules say of a user who has nothing here but groups, one at least. One of
+     * them has to apply: else a misspelt name or a failed check would let in without any rule.
+     */
+    public Entitlement entitleMember(List<String> groupsOfUser, Packet request, Instant now) {
+        Gathering gathering = new Gathering(request, now);
+        List<RuleSet> sets =
+                groupsOfUser.stream().filter(groups::containsKey).map(groups::get).toList();
+        if (sets.isEmpty()) {
+            return Entitlement.refused(
+                    "the group " + groupsOfUser.get(0) + " has no rules in the tables", "");
+        }
+        if (sets.stream().allMatch(rules -> gathering.broken(rules).isPresent())) {
+            return gathering.refusedBy(gathering.broken(sets.get(0)).orElseThrow());
+        }
+        gather(groupsOfUser, gathering);
+        return gathering.result();
+    }
+
+    private void gather(List<String> groupsOfUser, Gathering gathering) {
+        for (String group : groupsOfUser) {
             RuleSet rules = groups.get(group);
             if (rules != null && gathering.broken(rules).isEmpty()) {
                 gathering.add(rules);
@@ -111,7 +143,29 @@ public final class Policy {
                 }
             }
         }
-        return gathering.result();
+    }
+
+    /**
+     * Returns whether a name may be a person's whom the tables do not have. Case does not count, as
+     * it does not in a directory: a row that refuses ann holds for ANN.
+     */
+    public boolean isStranger(String name) {
+        String person = person(name);
+        return !person.isEmpty()
+                && MacAddress.read(person).isEmpty()
+                && !inLowerCase.contains(person)
+                && !inLowerCase.contains(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns a name in lower case and without its domain. */
+    public static String person(String name) {
+        return bare(name).toLowerCase(Locale.ROOT);
+    }
+
+    private static String bare(String name) {
+        String bare = name.substring(name.indexOf('\\') + 1);
+        int at = bare.lastIndexOf('@');
+        return at > 0 ? bare.substring(0, at) : bare;
     }
 
     /** Returns the name under which the rules know a user whom a device names. */
@@ -125,9 +179,7 @@ public final class Policy {
         if (isKnown(key)) {
             return key;
         }
-        String bare = name.substring(name.indexOf('\\') + 1);
-        int at = bare.lastIndexOf('@');
-        bare = key(at > 0 ? bare.substring(0, at) : bare);
+        String bare = key(bare(name));
         return isKnown(bare) ? bare : key;
     }
 

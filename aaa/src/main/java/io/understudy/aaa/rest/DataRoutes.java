@@ -6,6 +6,7 @@ import io.understudy.aaa.data.LoginHistory;
 import io.understudy.aaa.data.SessionChange;
 import io.understudy.aaa.data.SessionHistory;
 import io.understudy.aaa.data.UserStore;
+import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.view.DeviceOrder;
@@ -59,6 +60,7 @@ public final class DataRoutes implements PartRoutes {
             Connections connections,
             Optional<SealedSecrets> secrets,
             Supplier<Optional<Policy>> policies,
+            Optional<DirectoryUsers> directory,
             Clock clock,
             String node) {
         this.policies = policies;
@@ -73,7 +75,7 @@ public final class DataRoutes implements PartRoutes {
                         connections,
                         "understudy_import",
                         Map.of("users", users, "devices", devices));
-        trials = new TrialDesk(new SecureRandom(), clock, node);
+        trials = new TrialDesk(new SecureRandom(), directory, clock, node);
         addQuestions();
         addChanges();
     }

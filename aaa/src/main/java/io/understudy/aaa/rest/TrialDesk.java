@@ -1,6 +1,7 @@
 package io.understudy.aaa.rest;
 
 import io.understudy.aaa.data.LoginReasons;
+import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.LoginVerdict.Outcome;
 import io.understudy.aaa.login.Logins;
@@ -14,12 +15,14 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
+import io.understudy.part.rest.PartRefusal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides logins that no device has asked for, as this server would decide them now. */
 final class TrialDesk {
@@ -31,14 +34,14 @@ final class TrialDesk {
     private final Clock clock;
     private final String node;
 
-    TrialDesk(SecureRandom random, Clock clock, String node) {
-        this.logins = new Logins(new SlowHashes(random));
+    TrialDesk(SecureRandom random, Optional<DirectoryUsers> directory, Clock clock, String node) {
+        this.logins = new Logins(new SlowHashes(random), () -> "", directory);
         this.requests = new RadiusRequests(random, SECRET);
         this.clock = clock;
         this.node = node;
     }
 
-    synchronized TrialOutcome decide(TrialLogin login, Policy policy) {
+    synchronized TrialOutcome decide(TrialLogin login, Policy policy) throws PartRefusal {
         byte[] authenticator = requests.authenticator();
         List<Attribute> attributes = new ArrayList<>();
         attributes.add(RadiusRequests.text(Attribute.USER_NAME, login.user()));
@@ -57,7 +60,10 @@ final class TrialDesk {
                                             true,
                                             authenticator,
                                             attributes.toArray(Attribute[]::new))));
-            LoginVerdict verdict = logins.decide(request, device, policy, clock.instant());
+            LoginVerdict verdict = logins.ask(request, device, policy, clock.instant()).join();
+            if (verdict.outcome() == Outcome.UNKNOWN) {
+                throw new PartRefusal(PartRefusal.Kind.PART_SILENT, "aaa-no-directory");
+            }
             boolean accepted = verdict.outcome() == Outcome.ACCEPTED;
             return new TrialOutcome(
                     accepted,

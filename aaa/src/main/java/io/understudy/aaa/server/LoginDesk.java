@@ -110,14 +110,17 @@ final class LoginDesk extends Desk {
     }
 
     private void decide(RadiusCall call, Policy policy) {
-        judge.judge(call, policy, verdict -> call.answer(code(verdict), verdict.answer()));
+        judge.judge(call, policy, verdict -> answer(call, verdict));
     }
 
-    private static int code(LoginVerdict verdict) {
-        return switch (verdict.outcome()) {
-            case ACCEPTED -> Packet.ACCESS_ACCEPT;
-            case REFUSED -> Packet.ACCESS_REJECT;
-            case CHALLENGED -> Packet.ACCESS_CHALLENGE;
-        };
+    private static void answer(RadiusCall call, LoginVerdict verdict) {
+        switch (verdict.outcome()) {
+            case ACCEPTED -> call.answer(Packet.ACCESS_ACCEPT, verdict.answer());
+            case REFUSED -> call.answer(Packet.ACCESS_REJECT, verdict.answer());
+            case CHALLENGED -> call.answer(Packet.ACCESS_CHALLENGE, verdict.answer());
+            case UNKNOWN -> {
+                // Silence, so that the device asks the other server.
+            }
+        }
     }
 }

@@ -19,12 +19,14 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Decides logins, whichever way their passwords come, and has each written down. */
 final class LoginJudge implements TunnelledLogins {
 
+    private static final System.Logger LOG = System.getLogger(LoginJudge.class.getName());
     private static final String BY_TUNNEL = "EAP tunnel";
 
     /**
@@ -61,11 +63,9 @@ final class LoginJudge implements TunnelledLogins {
 
     /** Decides a login of a device; the verdict may come from another thread. */
     void judge(RadiusCall call, Policy policy, Consumer<LoginVerdict> then) {
-        Instant now = clock.instant();
-        end(
-                new Login(call.packet(), call.device(), call.from(), now),
+        ask(
+                new Login(call.packet(), call.device(), call.from(), clock.instant()),
                 Logins.method(call.packet()),
-                logins.decide(call.packet(), call.device(), policy, now),
                 policy,
                 then);
     }
@@ -77,13 +77,10 @@ final class LoginJudge implements TunnelledLogins {
     @Override
     public void decide(
             Packet request, Device device, InetSocketAddress from, Consumer<LoginVerdict> then) {
-        Policy policy = policies.get().orElseThrow();
-        Instant now = clock.instant();
-        end(
-                new Login(request, device, from, now),
+        ask(
+                new Login(request, device, from, clock.instant()),
                 BY_TUNNEL + ", " + Logins.method(request),
-                logins.decide(request, device, policy, now),
-                policy,
+                policies.get().orElseThrow(),
                 then);
     }
 
@@ -110,6 +107,21 @@ final class LoginJudge implements TunnelledLogins {
     /** A login that is decided on. */
     private record Login(Packet packet, Device device, InetSocketAddress from, Instant at) {}
 
+    private void ask(Login login, String method, Policy policy, Consumer<LoginVerdict> then) {
+        CompletableFuture<LoginVerdict> asked =
+                logins.ask(login.packet(), login.device(), policy, login.at());
+        if (asked.isDone()) {
+            end(login, method, asked.join(), policy, then);
+            return;
+        }
+        asked.thenAccept(verdict -> end(login, method, verdict, policy, then))
+                .exceptionally(
+                        e -> {
+                            LOG.log(System.Logger.Level.ERROR, "a login failed", e);
+                            return null;
+                        });
+    }
+
     private void end(
             Login login,
             String method,
@@ -126,11 +138,11 @@ final class LoginJudge implements TunnelledLogins {
                     then);
         } else {
             SessionLimit limit = verdict.limit().get();
-            String user = policy.user(login.packet().text(Attribute.USER_NAME));
+            String user = logins.user(login.packet().text(Attribute.USER_NAME), policy);
             PlaceWish wish =
                     new PlaceWish(
                             user,
-                            name -> policy.user(name).equals(user),
+                            name -> logins.user(name, policy).equals(user),
                             limit.most(),
                             login.packet(),
                             login.from().getAddress());
@@ -149,7 +161,7 @@ final class LoginJudge implements TunnelledLogins {
     private void finish(
             Login login, String method, LoginVerdict verdict, Consumer<LoginVerdict> then) {
         then.accept(verdict);
-        if (verdict.outcome() != Outcome.CHALLENGED) {
+        if (verdict.outcome() == Outcome.ACCEPTED || verdict.outcome() == Outcome.REFUSED) {
             record.accept(recordOf(login, method, verdict));
         }
     }

@@ -2,9 +2,11 @@ package io.understudy.aaa.server;
 
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.change.OrderKeeper;
+import io.understudy.aaa.directory.DirectoryServers;
 import io.understudy.aaa.drop.Drops;
 import io.understudy.aaa.journal.Journal;
 import io.understudy.aaa.journal.LoginRecord;
+import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.Logins;
 import io.understudy.aaa.login.SlowHashes;
@@ -70,6 +72,7 @@ public final class RadiusServer implements Closeable {
     private final Deque<Door> ports = new ArrayDeque<>();
     private final Contacts contacts = new Contacts();
     private Optional<SessionPlaces> places = Optional.empty();
+    private Optional<DirectoryUsers> directory = Optional.empty();
     private volatile Optional<Policy> policy = Optional.empty();
     private String problem = "";
 
@@ -104,6 +107,11 @@ public final class RadiusServer implements Closeable {
                         door("radius-accounting", settings.accountingPort(), addresses));
         LoginLog log = new LoginLog(settings.data().resolve("logins.log"));
         open.push(log);
+        if (settings.directory().isPresent()) {
+            DirectoryServers site = new DirectoryServers(settings.directory().get());
+            open.push(site);
+            directory = Optional.of(new DirectoryUsers(site));
+        }
         if (settings.database().isPresent()) {
             startWithDatabase(settings, doors, journal, log);
         } else {
@@ -140,7 +148,10 @@ public final class RadiusServer implements Closeable {
         open.push(slow::shutdownNow);
         AtomicReference<Tunnels> opened = new AtomicReference<>();
         Logins logins =
-                new Logins(new SlowHashes(random), () -> withoutTunnels(settings, opened.get()));
+                new Logins(
+                        new SlowHashes(random),
+                        () -> withoutTunnels(settings, opened.get()),
+                        directory);
         LoginJudge judge =
                 new LoginJudge(() -> policy, logins, places, record, clock, settings.node());
         Optional<Tunnels> tunnels = tunnels(settings, judge);
@@ -321,6 +332,7 @@ public final class RadiusServer implements Closeable {
                                     new Connections(place),
                                     secrets,
                                     () -> policy,
+                                    directory,
                                     clock,
                                     settings.node())));
         }

@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.directory.DirectoryPlace;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.tunnel.TunnelSettings;
 import io.understudy.part.settings.PartFile;
@@ -26,6 +27,7 @@ import java.util.Set;
  * @param stateFile where a node tells what changes while this server runs
  * @param tacacsPort where administrators of devices are answered; empty for nowhere
  * @param tunnels certificates for the methods of EAP that need them
+ * @param directory where users are looked for whom the tables do not have
  */
 public record RadiusSettings(
         String node,
@@ -40,7 +42,8 @@ public record RadiusSettings(
         Optional<Path> keyFile,
         Optional<Path> stateFile,
         Optional<Integer> tacacsPort,
-        Optional<TunnelSettings> tunnels) {
+        Optional<TunnelSettings> tunnels,
+        Optional<DirectoryPlace> directory) {
 
     private static final String PROGRAM = "understudy-radius";
     private static final Set<String> KEYS =
@@ -66,7 +69,9 @@ public record RadiusSettings(
      */
     public static RadiusSettings read(Path file, Map<String, String> environment, String hostName)
             throws IOException {
-        PartFile settings = PartFile.read(file, environment, KEYS);
+        Set<String> keys = new HashSet<>(KEYS);
+        keys.addAll(DirectoryPlace.KEYS);
+        PartFile settings = PartFile.read(file, environment, keys);
         Optional<Path> policyFile = settings.path("radius.policy-file");
         Optional<PartDatabase> database = settings.database("radius", PROGRAM);
         if (policyFile.isEmpty()) {
@@ -89,7 +94,8 @@ public record RadiusSettings(
                 settings.path("radius.key-file"),
                 settings.stateFile(),
                 settings.text("tacacs.port").map(text -> settings.number("tacacs.port", 0, 65_535)),
-                tunnels(settings));
+                tunnels(settings),
+                DirectoryPlace.read(settings));
     }
 
     private static Optional<TunnelSettings> tunnels(PartFile settings) {

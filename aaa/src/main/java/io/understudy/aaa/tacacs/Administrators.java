@@ -1,5 +1,6 @@
 package io.understudy.aaa.tacacs;
 
+import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.Logins;
 import io.understudy.aaa.packet.Attribute;
@@ -64,6 +65,13 @@ final class Administrators {
             return nobodyKnown();
         }
         Packet request = request(caller, device);
+        Optional<DirectoryUsers> directory = logins.directoryOf(caller.user(), policy);
+        if (directory.isPresent()) {
+            Optional<Entitlement> said =
+                    directory.get().logIn(request, password, policy, clock.instant()).join();
+            return said.map(rights -> atLevel(Logins.byDirectory(said), rights, level))
+                    .orElseGet(() -> AdminVerdict.unknown(DirectoryUsers.SILENT));
+        }
         Supplier<LoginVerdict> decision =
                 () -> logins.decide(request, password, policy, clock.instant());
         Optional<LoginVerdict> decided =
@@ -73,11 +81,15 @@ final class Administrators {
         if (decided.isEmpty()) {
             return AdminVerdict.unknown("more passwords wait here than can be checked in time");
         }
-        LoginVerdict verdict = decided.get();
+        return atLevel(
+                decided.get(), policy.entitle(caller.user(), request, clock.instant()), level);
+    }
+
+    private static AdminVerdict atLevel(LoginVerdict verdict, Entitlement entitlement, int level) {
         if (verdict.outcome() != LoginVerdict.Outcome.ACCEPTED) {
             return AdminVerdict.no(verdict.why(), verdict.rule());
         }
-        Optional<Integer> highest = rights(policy, caller, request).level();
+        Optional<Integer> highest = ShellRights.of(entitlement).level();
         if (highest.isEmpty()) {
             return AdminVerdict.no(
                     "the user has no level on devices, like Cisco-AVPair shell:priv-lvl=15", "");
@@ -121,7 +133,17 @@ final class Administrators {
             return nobodyKnown();
         }
         Packet request = request(wish.caller(), device);
-        Entitlement entitlement = policy.entitle(wish.caller().user(), request, clock.instant());
+        String user = wish.caller().user();
+        Optional<DirectoryUsers> directory = logins.directoryOf(user, policy);
+        Optional<Entitlement> said =
+                directory.isPresent()
+                        ? directory.get().entitle(request, policy, clock.instant()).join()
+                        : Optional.of(policy.entitle(user, request, clock.instant()));
+        return said.map(entitlement -> mayDo(wish, entitlement))
+                .orElseGet(() -> AdminVerdict.unknown(DirectoryUsers.SILENT));
+    }
+
+    private static AdminVerdict mayDo(AdminRequest wish, Entitlement entitlement) {
         if (entitlement.refusal().isPresent()) {
             Entitlement.Refusal refusal = entitlement.refusal().get();
             return AdminVerdict.no(refusal.why(), refusal.rule());
@@ -148,10 +170,6 @@ final class Administrators {
         return rights.commands().isEmpty()
                 ? AdminVerdict.yes("the user's level decides", "", List.of())
                 : AdminVerdict.no("no rule allows it", "");
-    }
-
-    private ShellRights rights(Policy policy, AdminCaller caller, Packet request) {
-        return ShellRights.of(policy.entitle(caller.user(), request, clock.instant()));
     }
 
     /** Returns what the same login would be by RADIUS, for the rules that look at it. */

@@ -343,6 +343,11 @@ public final class Tunnels implements Closeable {
     private void passBack(Packet answer, Sent sent) {
         Request request = sent.request();
         Conversation conversation = sent.conversation();
+        LoginVerdict verdict = conversation.verdict;
+        if (verdict != null && verdict.outcome() == LoginVerdict.Outcome.UNKNOWN) {
+            // FreeRADIUS's refusal is not for the device, which is to ask the other server.
+            return;
+        }
         List<Attribute> attributes = new ArrayList<>();
         for (Attribute one : answer.attributes()) {
             boolean key =
@@ -365,7 +370,7 @@ public final class Tunnels implements Closeable {
             }
             case Packet.ACCESS_ACCEPT -> accept(answer, conversation, request, attributes);
             default -> {
-                if (conversation.verdict == null) {
+                if (verdict == null) {
                     logins.failed(
                             request.packet(),
                             request.device(),
@@ -514,7 +519,8 @@ public final class Tunnels implements Closeable {
         int code =
                 switch (verdict.outcome()) {
                     case ACCEPTED -> Packet.ACCESS_ACCEPT;
-                    case REFUSED -> Packet.ACCESS_REJECT;
+                    // Silence would make FreeRADIUS leave this server alone, for all users.
+                    case REFUSED, UNKNOWN -> Packet.ACCESS_REJECT;
                     case CHALLENGED -> Packet.ACCESS_CHALLENGE;
                 };
         List<Attribute> attributes =

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /** A device that lets administrators in and asks for each command, as RFC 8907 says. */
@@ -34,6 +35,23 @@ public final class TacacsClient {
         return exchange(TacacsPacket.RIGHTS, 0, rights(user, "service=shell", "cmd=" + command))[0][
                         0]
                 == AdminRequest.ALLOWED;
+    }
+
+    /** Returns the answer to a login: pass, fail or error. */
+    public String answerToLogin(String user, String password) throws Exception {
+        int status = exchange(TacacsPacket.LOGIN, 0, start(2, 1, 1, user, password))[0][0];
+        return word(status, LoginReply.PASS, LoginReply.FAIL, LoginReply.ERROR);
+    }
+
+    /** Returns the answer to a command: pass, fail or error. */
+    public String answerToCommand(String user, String command) throws Exception {
+        byte[] wish = rights(user, "service=shell", "cmd=" + command);
+        int status = exchange(TacacsPacket.RIGHTS, 0, wish)[0][0];
+        return word(status, AdminRequest.ALLOWED, AdminRequest.REFUSED, AdminRequest.UNDECIDED);
+    }
+
+    private static String word(int status, int pass, int fail, int error) {
+        return Map.of(pass, "pass", fail, "fail", error, "error").get(status);
     }
 
     /** Returns the bodies of the answers to what is sent in one exchange. */

@@ -1,0 +1,128 @@
+package io.understudy.aaa.directory;
+
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.LDAPURL;
+import io.understudy.part.settings.PartFile;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The directory as the server's settings have it.
+ *
+ * @param authorityFile certificates by which the servers are known; empty for those of the host
+ * @param reader the account that looks up users and groups; empty if anybody may
+ * @param base users and groups are below it
+ * @param nameAttributes one of them has the name under which a user logs in
+ * @param groups in the order in which their rules count
+ */
+public record DirectoryPlace(
+        List<LDAPURL> servers,
+        Optional<Path> authorityFile,
+        Optional<ReadingAccount> reader,
+        DN base,
+        List<String> nameAttributes,
+        List<MappedGroup> groups) {
+
+    /** The keys of the settings. */
+    public static final Set<String> KEYS =
+            Set.of(
+                    "directory.servers",
+                    "directory.authority-file",
+                    "directory.reader",
+                    "directory.password-file",
+                    "directory.base",
+                    "directory.name-attributes",
+                    "directory.groups");
+
+    /**
+     * An account of the directory that may read.
+     *
+     * @param passwordFile read anew for each connection
+     */
+    public record ReadingAccount(String name, Path passwordFile) {}
+
+    /** A group of the directory, and the group of the tables whose rules its members have. */
+    public record MappedGroup(DN there, String here) {}
+
+    /**
+     * Reads the settings; empty if they name no directory.
+     *
+     * @throws IllegalArgumentException if something in them is wrong; the message says what
+     */
+    public static Optional<DirectoryPlace> read(PartFile settings) {
+        if (KEYS.stream().allMatch(key -> settings.text(key).isEmpty())) {
+            return Optional.empty();
+        }
+        Optional<String> reader = settings.text("directory.reader");
+        Optional<Path> password = settings.path("directory.password-file");
+        if (reader.isPresent() != password.isPresent()) {
+            throw new IllegalArgumentException(
+                    "directory.reader and directory.password-file belong together");
+        }
+        return Optional.of(
+                new DirectoryPlace(
+                        words(needed(settings, "directory.servers"), ",").stream()
+                                .map(DirectoryPlace::server)
+                                .toList(),
+                        settings.path("directory.authority-file"),
+                        reader.map(name -> new ReadingAccount(name, password.orElseThrow())),
+                        name("directory.base", needed(settings, "directory.base")),
+                        words(
+                                settings.text("directory.name-attributes")
+                                        .orElse("sAMAccountName, uid"),
+                                ","),
+                        words(needed(settings, "directory.groups"), ";").stream()
+                                .map(DirectoryPlace::group)
+                                .toList()));
+    }
+
+    private static String needed(PartFile settings, String key) {
+        return settings.text(key)
+                .filter(text -> !text.matches("[\\s,;]*"))
+                .orElseThrow(() -> new IllegalArgumentException("a directory needs " + key));
+    }
+
+    private static List<String> words(String text, String between) {
+        return Arrays.stream(text.split(between))
+                .map(String::strip)
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    private static LDAPURL server(String text) {
+        String wrong = "directory.servers: write '" + text + "' like ldaps://dc1.example.com";
+        if (!text.matches("ldaps?://[^/@:][^/@]*/?")) {
+            throw new IllegalArgumentException(wrong);
+        }
+        try {
+            return new LDAPURL(text);
+        } catch (LDAPException e) {
+            throw new IllegalArgumentException(wrong, e);
+        }
+    }
+
+    private static MappedGroup group(String text) {
+        List<String> sides = words(text, "->");
+        if (sides.size() != 2) {
+            throw new IllegalArgumentException(
+                    "directory.groups: write '"
+                            + text
+                            + "' like CN=Staff,DC=example,DC=com -> staff, with ; before the next");
+        }
+        return new MappedGroup(name("directory.groups", sides.get(0)), sides.get(1));
+    }
+
+    private static DN name(String key, String text) {
+        try {
+            return new DN(text);
+        } catch (LDAPException e) {
+            throw new IllegalArgumentException(
+                    key + ": write '" + text + "' as a whole name, like OU=Staff,DC=example,DC=com",
+                    e);
+        }
+    }
+}
