@@ -262,8 +262,13 @@ class ServersWithDatabaseTest {
                         + " ('alice', 'Cleartext-Password', ':=', 'right'),"
                         + " ('bob', 'Cleartext-Password', ':=', 'right')");
         try (Device device = new Device(3)) {
-            while (device.login("bob", "right", ports[2]).code() != Packet.ACCESS_ACCEPT) {
-                TimeUnit.MILLISECONDS.sleep(50);
+            // Each server reads the tables at its own moment.
+            long end = System.nanoTime() + LIMIT;
+            for (int port : new int[] {ports[0], ports[2]}) {
+                while (device.login("bob", "right", port).code() != Packet.ACCESS_ACCEPT
+                        && System.nanoTime() < end) {
+                    TimeUnit.MILLISECONDS.sleep(50);
+                }
             }
             assertEquals(Packet.ACCESS_ACCEPT, device.login("alice", "right", ports[0]).code());
             assertEquals(Packet.ACCESS_REJECT, device.login("alice", "wrong", ports[2]).code());
