@@ -41,6 +41,9 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(names = "--recover")
     private boolean recover;
 
+    @Option(names = "--time-server", paramLabel = "HOST[:PORT]")
+    private String timeServer;
+
     @Option(names = "--no-start")
     private boolean noStart;
 
@@ -59,6 +62,7 @@ public final class JoinCommand implements Callable<Integer> {
                 JoinCode.typed(String.join("", code))
                         .orElseThrow(() -> console.failure(ExitCode.USAGE, "join.mistyped"));
         InetSocketAddress host = host(meant);
+        new HostClock(console).tell(timeServer);
         try (Joining joining = knock(host, meant)) {
             OpenSeat seat = seat(joining.seats());
             Joining.Membership told = joining.take(seat.name());

@@ -56,6 +56,9 @@ public final class SetupCommand implements Callable<Integer> {
     @Option(names = "--cluster", paramLabel = "NAME")
     private String cluster;
 
+    @Option(names = "--time-server", paramLabel = "HOST[:PORT]")
+    private String timeServer;
+
     @Option(names = "--no-start")
     private boolean noStart;
 
@@ -82,6 +85,7 @@ public final class SetupCommand implements Callable<Integer> {
         files.mustBeNew();
         boolean ask = !yes && console.terminal();
         Interview interview = new Interview(console, ask ? Optional.of(typed) : Optional.empty());
+        new HostClock(console).tell(timeServer);
         if (ask) {
             console.say("setup.begin");
         }
