@@ -1,19 +1,20 @@
-// The page of the group file: written as text, checked by the node meanwhile, and applied to the version it was made from.
+// The page of the group file: written as a form or as text, checked by the node meanwhile, and applied to the version it was made from.
 
 import { confirmChange, difference, sent } from "./change.js";
 import { h, morph } from "./dom.js";
 import { openPage, pause, refused } from "./frame.js";
+import { fillForm, formOf, readIntoForm, whenFormChanges } from "./groupfile.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { both, t } from "./text.js";
 
-const MOST_LINES = 36;
+const MOST_LINES = 20;
 const $ = (id) => document.getElementById(id);
 
 const model = {
   // The version and document that the text was made from; null until the first answer.
   base: null,
-  // What the node says of the text as it is: { view } or { problem }; null while it has not answered.
+  // What the node says of the text as it is: { view } or { problem }, and in which language; null while it has not answered.
   verdict: null,
   // The refusal that tells who applied another version meanwhile.
   overtaken: null,
@@ -84,16 +85,18 @@ function page() {
     h("div", { class: "notes", role: "status" },
       model.problem && h("p", { class: "note alarm" }, model.problem),
       model.applied && h("p", { class: "note good" }, t("configuration.applied", { version: model.applied }))),
-    !model.base ? h("p", { class: "label" }, model.problem ? "" : t("page.loading")) : h("div", { class: "two", "data-key": "two" },
-      h("section", { class: "card", "aria-label": t("configuration.text") },
-        h("h2", {}, h("label", { for: "text" }, t("configuration.text")), " ", h("small", {}, t("configuration.version", { version }))),
-        h("textarea", { id: "text", spellcheck: "false", autocapitalize: "none", wrap: "off", readonly: !editable,
-          rows: Math.min(MOST_LINES, Math.max(14, model.base.document.split("\n").length + 1)) })),
-      h("section", { class: "card verdict", "aria-label": t("configuration.check") },
-        h("h2", {}, t("configuration.check")),
-        h("div", { role: "status" }, verdict()),
-        editable && h("p", { class: "actions" },
-          h("button", { type: "button", class: "main", "data-what": "apply", disabled: !mayApply() }, t("configuration.apply"))))),
+    !model.base ? h("p", { class: "label" }, model.problem ? "" : t("page.loading")) : h("div", { class: "two even", "data-key": "two" },
+      formOf(written(), model.verdict?.problem?.problems ?? [], editable),
+      h("div", { class: "beside-form" },
+        h("section", { class: "card", "aria-label": t("configuration.text") },
+          h("h2", {}, h("label", { for: "text" }, t("configuration.text")), " ", h("small", {}, t("configuration.version", { version }))),
+          h("textarea", { id: "text", spellcheck: "false", autocapitalize: "none", wrap: "off", readonly: !editable,
+            rows: Math.min(MOST_LINES, Math.max(14, model.base.document.split("\n").length + 1)) })),
+        h("section", { class: "card verdict", "aria-label": t("configuration.check") },
+          h("h2", {}, t("configuration.check")),
+          h("div", { role: "status" }, verdict()),
+          editable && h("p", { class: "actions" },
+            h("button", { type: "button", class: "main", "data-what": "apply", disabled: !mayApply() }, t("configuration.apply")))))),
     model.base && history());
 }
 
@@ -102,6 +105,7 @@ function draw() {
   document.title = `${t("configuration.title")} – Understudy`;
   if (isSignedIn()) {
     morph($("all"), page());
+    fillForm();
   }
 }
 
@@ -110,9 +114,13 @@ async function check() {
   const mine = ++asked;
   model.verdict = null;
   draw();
+  if (model.base !== null) {
+    readIntoForm(written()).then(draw);
+  }
   if (!isChanged() || model.overtaken) {
     return;
   }
+  const language = document.documentElement.lang;
   let answer;
   try {
     answer = { view: await sent(written(), model.base.version, true) };
@@ -120,7 +128,7 @@ async function check() {
     answer = { problem: failed instanceof Refusal ? failed.problem : { detail: t("who.silent") } };
   }
   if (mine === asked) {
-    model.verdict = answer;
+    model.verdict = { ...answer, language };
     notice(answer.problem);
     draw();
   }
@@ -160,6 +168,8 @@ async function watch() {
     if (model.base === null) {
       await takeUp(true);
     } else if (!model.overtaken) {
+      // A node that did not answer has left the form locked.
+      readIntoForm(written()).then(draw);
       const before = model.base.version;
       try {
         const view = await ask("configuration");
@@ -237,17 +247,21 @@ function show(line) {
 }
 
 let typing;
-document.addEventListener("input", (event) => {
-  if (event.target.id === "text") {
-    clearTimeout(typing);
-    asked++;
-    model.verdict = null;
-    model.applied = null;
-    model.problem = null;
-    draw();
-    typing = setTimeout(check, 600);
-  }
-});
+function typed() {
+  clearTimeout(typing);
+  asked++;
+  model.verdict = null;
+  model.applied = null;
+  model.problem = null;
+  draw();
+  typing = setTimeout(check, 600);
+}
+
+document.addEventListener("input", (event) => event.target.id === "text" && typed());
+whenFormChanges((text) => {
+  $("text").value = text;
+  typed();
+}, draw);
 document.addEventListener("click", (event) => {
   const { what, version, line } = event.target.closest("button[data-what]")?.dataset ?? {};
   ({ apply, back: () => goBack(version), line: () => show(Number(line)), "go-on": () => takeUp(true) })[what]?.();
@@ -271,5 +285,14 @@ function entered() {
   }
 }
 
-openPage({ entered, left: () => {}, draw });
+// The node has told its verdict in the language of that moment.
+function drawOrAskAgain() {
+  if (model.verdict && model.verdict.language !== document.documentElement.lang) {
+    check();
+  } else {
+    draw();
+  }
+}
+
+openPage({ entered, left: () => {}, draw: drawOrAskAgain });
 watch();

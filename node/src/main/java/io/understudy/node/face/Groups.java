@@ -20,6 +20,14 @@ public interface Groups {
     GroupTree tree(String group) throws RefusedException;
 
     /**
+     * Returns the tree of a group file as it is written, whatever rules it breaks; null if the text
+     * says nothing. Nothing is changed.
+     *
+     * @throws InvalidConfigurationException if the text is no YAML
+     */
+    Object written(String document) throws InvalidConfigurationException;
+
+    /**
      * Returns the configurations that were in force before, as far as this node learned them, the
      * newest first; 32 at most.
      */

@@ -1,5 +1,7 @@
 package io.understudy.node.operate;
 
+import io.understudy.cluster.document.YamlDocument;
+import io.understudy.core.config.Checked;
 import io.understudy.core.config.GroupConfiguration;
 import io.understudy.core.config.GroupFile;
 import io.understudy.core.config.InstanceConfiguration;
@@ -43,6 +45,15 @@ public record GroupChanges(
     @Override
     public ConfigurationView configuration() {
         return configurations.view();
+    }
+
+    @Override
+    public Object written(String document) throws InvalidConfigurationException {
+        Checked<YamlDocument> read = YamlDocument.parse(document);
+        if (!read.isGood()) {
+            throw new InvalidConfigurationException(read.problems());
+        }
+        return read.orThrow().tree();
     }
 
     @Override

@@ -41,6 +41,9 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     /** The query by which some changes are only planned. */
     private static final String DRY_RUN = "dryRun";
 
+    /** The permission of a POST that only reads what it is sent, at each pause in typing. */
+    private static final String READS_A_BODY = "configuration.read";
+
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final int MOST_CHARACTERS = 500;
     private static final String NOBODY = "-";
@@ -94,7 +97,7 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     }
 
     private boolean isRecorded(ContainerRequestContext request, ContainerResponseContext response) {
-        if (READING.contains(request.getMethod())) {
+        if (READING.contains(request.getMethod()) || needed().equals(READS_A_BODY)) {
             boolean exported = AuditResource.isTable(response.getMediaType());
             return response.getStatus() == 200 && exported || response.getStatus() == 403;
         }

@@ -22,6 +22,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -93,6 +94,22 @@ public class ConfigurationResource {
     @Operation(summary = "Former configurations with who applied each and when, newest first")
     public List<FormerConfiguration> former() throws RefusedException {
         return source.node().groups().formerConfigurations();
+    }
+
+    /** Returns a group file that somebody is writing as a form needs it. */
+    @POST
+    @Path("form")
+    @Consumes({YAML, OLD_YAML})
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.read")
+    @Operation(summary = "The body as a tree, with what its keys may say; nothing is changed")
+    @APIResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = FormView.class)))
+    @APIResponse(responseCode = "422", description = "Is no YAML; 'problems' says where")
+    public FormView form(byte[] document, @Context HttpHeaders headers)
+            throws RefusedException, InvalidConfigurationException {
+        return FormView.of(source.node().groups().written(text(document, headers)));
     }
 
     /** Makes the groups as the document says, all or nothing. */

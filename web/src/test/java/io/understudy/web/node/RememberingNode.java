@@ -304,6 +304,15 @@ public final class RememberingNode
     }
 
     @Override
+    public Object written(String document) throws InvalidConfigurationException {
+        Checked<YamlDocument> read = YamlDocument.parse(document);
+        if (!read.isGood()) {
+            throw new InvalidConfigurationException(read.problems());
+        }
+        return read.orThrow().tree();
+    }
+
+    @Override
     public GroupTree tree(String name) throws RefusedException {
         return groups(inForce.document()).stream()
                 .filter(group -> group.name().equals(name))
@@ -337,7 +346,7 @@ public final class RememberingNode
                                     Phrase.plain("one node is no pair"),
                                     Phrase.plain("Name two nodes."))));
         }
-        if (document.startsWith("{")) {
+        if (document.startsWith("{") || document.startsWith("- group:")) {
             return change(document, dryRun);
         }
         if (!dryRun) {
