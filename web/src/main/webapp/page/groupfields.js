@@ -29,8 +29,8 @@ const ofKind = (kind) => (service) => service.kind === kind;
 export const FIELDS = {
   group: [
     { key: "description", as: TEXT, wide: true },
-    { key: "failover", as: TEXT, label: "pairing.failover" },
-    { key: "fallback", as: TEXT, label: "pairing.fallback" },
+    { key: "failover", as: TEXT, wide: true, label: "pairing.failover" },
+    { key: "fallback", as: TEXT, wide: true, label: "pairing.fallback" },
   ],
   instance: [
     { key: "name", as: TEXT },
