@@ -9,7 +9,9 @@ import io.understudy.node.access.WorkLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -39,6 +41,9 @@ final class DataGrid implements WorkLock, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor thread =
             new ScheduledThreadPoolExecutor(1, DataGrid::thread);
+
+    /** The locks that this member has got; of its thread alone. */
+    private final Set<String> held = new HashSet<>();
 
     private volatile HazelcastInstance member;
 
@@ -118,7 +123,7 @@ final class DataGrid implements WorkLock, AutoCloseable {
 
     private boolean tryLock(String name) throws InterruptedException {
         TimeUnit unit = TimeUnit.MILLISECONDS;
-        return locks().tryLock(name, LOCK_WAIT.toMillis(), unit, LOCK_LASTS.toMillis(), unit);
+        return locks().tryLock(name, LOCK_WAIT.toMillis(), unit, LOCK_LASTS.toMillis(), unit) && held.add(name);
     }
 
     private void lock(String name) {
@@ -138,9 +143,9 @@ final class DataGrid implements WorkLock, AutoCloseable {
 
     private void unlock(String name) {
         try {
-            locks().unlock(name);
+            if (held.remove(name)) { locks().unlock(name); }
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the lock of " + name + " was not held", e);
+            LOG.log(System.Logger.Level.DEBUG, "the lock of " + name + " ends by itself", e);
         }
     }
 

@@ -38,7 +38,8 @@ final class PayaraMicro implements AppServer {
         command.add(Distribution.java());
         command.addAll(ServerCommand.SMALL);
         command.addAll(ServerCommand.COLLECTOR);
-        command.addAll(List.of("-Xms192m", "-Xmx384m"));
+        // Twice what stays in it once OpenAPI was asked for: a full heap is collected at a halt.
+        command.addAll(List.of("-Xms192m", "-Xmx512m"));
         command.addAll(parts.nodeOptions(run, "", Distribution.payaraMajor()));
         command.addAll(options);
         command.addAll(archive.options(Archives.classes(run)));
