@@ -123,7 +123,8 @@ final class DataGrid implements WorkLock, AutoCloseable {
 
     private boolean tryLock(String name) throws InterruptedException {
         TimeUnit unit = TimeUnit.MILLISECONDS;
-        return locks().tryLock(name, LOCK_WAIT.toMillis(), unit, LOCK_LASTS.toMillis(), unit) && held.add(name);
+        return locks().tryLock(name, LOCK_WAIT.toMillis(), unit, LOCK_LASTS.toMillis(), unit)
+                && held.add(name);
     }
 
     private void lock(String name) {
@@ -143,7 +144,9 @@ final class DataGrid implements WorkLock, AutoCloseable {
 
     private void unlock(String name) {
         try {
-            if (held.remove(name)) { locks().unlock(name); }
+            if (held.remove(name)) {
+                locks().unlock(name);
+            }
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "the lock of " + name + " ends by itself", e);
         }
