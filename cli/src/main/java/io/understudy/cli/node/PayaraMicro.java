@@ -38,7 +38,7 @@ final class PayaraMicro implements AppServer {
         command.add(Distribution.java());
         command.addAll(ServerCommand.SMALL);
         command.addAll(ServerCommand.COLLECTOR);
-        // Twice what stays in it once OpenAPI was asked for: a full heap is collected at a halt.
+        // Some 200 MB stay once OpenAPI was asked for, and a full heap stops all threads.
         command.addAll(List.of("-Xms192m", "-Xmx512m"));
         command.addAll(parts.nodeOptions(run, "", Distribution.payaraMajor()));
         command.addAll(options);
