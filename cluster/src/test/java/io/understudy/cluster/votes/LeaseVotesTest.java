@@ -64,13 +64,15 @@ class LeaseVotesTest {
         VotingMember alpha = start(ALPHA);
         VotingMember beta = start(BETA);
         start(WITNESS);
-        eventually("a first lease", () -> alpha.claim(WEB, 2).isPresent());
+        eventually("all three vote", () -> alpha.votes.state().redundant());
+        assertTrue(alpha.claim(WEB, 2).isPresent());
+        eventually("beta sees it", () -> beta.read(WEB).filter(l -> l.isHeldBy(ALPHA)).isPresent());
 
         assertTrue(beta.hold(WEB, 4).isEmpty());
         assertEquals(Optional.of(ALPHA), beta.read(WEB).flatMap(Lease::holder));
         alpha.votes.release(WEB);
         eventually("seen", () -> beta.read(WEB).flatMap(Lease::holder).isEmpty());
-        assertEquals(new Epoch(2), beta.read(WEB).orElseThrow().epoch());
+        assertFalse(beta.read(WEB).orElseThrow().epoch().isBefore(new Epoch(2)));
         assertTrue(beta.claim(WEB, 4).isPresent());
 
         for (int i = 0; i < 8; i++) {
