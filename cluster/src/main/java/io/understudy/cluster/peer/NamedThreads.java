@@ -52,6 +52,15 @@ public final class NamedThreads implements ThreadFactory {
     public Thread newThread(Runnable work) {
         Thread thread = new Thread(work, prefix + "-" + count.incrementAndGet());
         thread.setDaemon(true);
+        // Not that of the thread which makes it.
+        thread.setPriority(Thread.NORM_PRIORITY);
         return thread;
+    }
+
+    /** Starts a thread on which a lease hangs: where priorities count, it goes before others. */
+    public void startUrgent(Runnable work) {
+        Thread thread = newThread(work);
+        thread.setPriority(Thread.MAX_PRIORITY);
+        thread.start();
     }
 }

@@ -136,7 +136,7 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
             }
         }
         datagrams.listen(this::answerDatagram, this::answered);
-        new NamedThreads("understudy-leases-" + self).newThread(this::send).start();
+        new NamedThreads("understudy-leases-" + self).startUrgent(this::send);
     }
 
     /** As {@link Leases#read}; the stage completes on any thread, and must not be held up. */
@@ -263,6 +263,15 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
 
     /** Answers another member's lists, on a thread that only that member has. */
     private void answer(PeerChannel channel) throws IOException {
+        Thread.currentThread().setPriority(Thread.MAX_PRIORITY);
+        try {
+            answerAll(channel);
+        } finally {
+            Thread.currentThread().setPriority(Thread.NORM_PRIORITY);
+        }
+    }
+
+    private void answerAll(PeerChannel channel) throws IOException {
         channel.limitSilence(SILENCE);
         DataInputStream in = new DataInputStream(channel.in());
         DataOutputStream out = new DataOutputStream(channel.out());

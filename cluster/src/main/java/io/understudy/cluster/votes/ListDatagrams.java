@@ -95,8 +95,7 @@ final class ListDatagrams implements AutoCloseable {
      */
     void listen(Function<LeaseList, Optional<LeaseAnswer>> lists, Consumer<LeaseAnswer> answers) {
         new NamedThreads("understudy-leases-" + self + "-datagrams")
-                .newThread(() -> receive(lists, answers))
-                .start();
+                .startUrgent(() -> receive(lists, answers));
     }
 
     /** Sends a list to a voter; it may be lost. */

@@ -53,7 +53,7 @@ final class ListLine implements AutoCloseable {
         this.dial = dial;
         this.answered = answered;
         this.names = new NamedThreads("understudy-leases-" + self + "-to-" + voter);
-        names.newThread(this::run).start();
+        names.startUrgent(this::run);
     }
 
     /**
@@ -150,7 +150,7 @@ final class ListLine implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        names.newThread(() -> listen(opened)).start();
+        names.startUrgent(() -> listen(opened));
         return opened;
     }
 

@@ -4,13 +4,13 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.time.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /**
  * A node's leases as its recovery asks for them: read one, hold one, release one. No call blocks,
@@ -170,17 +170,19 @@ public final class Leases {
 
     /** Returns when {@link #look} is to be called next, if nothing else happens before. */
     public Optional<Moment> due(Moment now) {
-        Stream<Moment> reads =
-                questions.stream()
-                        .flatMap(q -> Stream.of(q.asked().plus(THIRD), q.asked().plus(LIMIT)));
-        Stream<Moment> limits = wishes.values().stream().map(wish -> wish.asked.plus(LIMIT));
-        Stream<Moment> rests =
-                wishes.entrySet().stream()
-                        .filter(each -> !each.getValue().listed)
-                        .flatMap(each -> member.restsUntil(each.getKey(), now).stream());
-        return Stream.concat(reads, Stream.concat(limits, rests))
-                .filter(now::isBefore)
-                .min(Moment::compareTo);
+        List<Moment> all = new ArrayList<>();
+        for (Question question : questions) {
+            Moment third = question.asked().plus(THIRD);
+            all.add(now.isBefore(third) ? third : question.asked().plus(LIMIT));
+        }
+        wishes.forEach(
+                (instance, wish) -> {
+                    all.add(wish.asked.plus(LIMIT));
+                    if (!wish.listed) {
+                        member.restsUntil(instance, now).ifPresent(all::add);
+                    }
+                });
+        return all.isEmpty() ? Optional.empty() : Optional.of(Collections.min(all));
     }
 
     /** Returns for how long a holder may serve by a lease of this length. */

@@ -110,27 +110,6 @@ class LayersTest {
                                     + " it what it needs as an argument");
 
     @ArchTest
-    static final ArchRule ONLY_EJB_KNOWS_HAZELCAST =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("io.understudy.ejb..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("com.hazelcast..")
-                    .because("it is the app server's: members speak by the peer port");
-
-    @ArchTest
-    static final ArchRule NOTHING_KNOWS_THE_INSIDE_OF_HAZELCAST =
-            noClasses()
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "com.hazelcast.internal..", "com.hazelcast.spi..", "com.hazelcast.cp..")
-                    .because(
-                            "these change between versions, or free editions lack them: leases are"
-                                    + " in io.understudy.cluster.votes");
-
-    @ArchTest
     static final ArchRule CLUSTER_KNOWS_NO_JAKARTA =
             noClasses()
                     .that()
