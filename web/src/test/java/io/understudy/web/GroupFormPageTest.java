@@ -138,7 +138,8 @@ class GroupFormPageTest {
         assertEquals(groups(wanted), groups(console.server().node.inForce.document()));
         String audit = console.server().get("/audit").body();
         assertTrue(audit.contains("PUT configuration"), audit);
-        assertFalse(audit.contains("configuration/form"), audit);
+        assertFalse(
+                audit.matches(".*configuration/form[^}]*DONE.*"), "typing is recorded: " + audit);
     }
 
     private static Object groups(String document) {
@@ -157,5 +158,7 @@ class GroupFormPageTest {
                         .header("Content-Type", "application/yaml")
                         .POST(HttpRequest.BodyPublishers.ofString(BEFORE));
         assertEquals(403, server.send(request).statusCode());
+        String audit = server.get("/audit").body();
+        assertTrue(audit.matches(".*\"who\":\"[^\"]*looks[^}]*FORBIDDEN.*"), "not named: " + audit);
     }
 }

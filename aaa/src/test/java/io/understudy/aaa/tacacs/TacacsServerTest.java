@@ -121,16 +121,16 @@ class TacacsServerTest {
     @Test
     void aSlowPasswordWaitsForItsTurnAndIsNoRefusalWhereThereIsNone() throws Exception {
         CountDownLatch busy = new CountDownLatch(1);
-        for (int i = 0; i < 2; i++) {
-            slow.execute(() -> awaitEnd(busy));
-        }
+        CountDownLatch room = new CountDownLatch(1);
+        slow.execute(() -> awaitEnd(busy));
+        slow.execute(room::countDown);
         assertEquals(LoginReply.ERROR, status("carol"));
         assertEquals(List.of(), logins);
         busy.countDown();
+        assertTrue(room.await(10, TimeUnit.SECONDS), "the turns that waited are over");
         assertEquals(LoginReply.PASS, status("carol"));
-        assertEquals(3, slow.getTaskCount());
-        assertEquals(LoginReply.PASS, status("carol"));
-        assertEquals(3, slow.getTaskCount(), "a password that was right takes no turn");
+        slow.shutdown();
+        assertEquals(LoginReply.PASS, status("carol"), "a password that was right takes no turn");
     }
 
     private int status(String user) throws Exception {

@@ -46,8 +46,9 @@ public class AccessFilter implements ContainerRequestFilter, ContainerResponseFi
         Asked asked = Asked.by(servlet);
         try {
             Caller caller = gate.admit(asked);
-            caller.require(needed(method));
+            // First, so that the audit record of a refusal names the caller.
             request.setSecurityContext(new Known(caller, servlet.isSecure()));
+            caller.require(needed(method));
         } catch (TurnedAway refusal) {
             Response.ResponseBuilder answer =
                     Response.fromResponse(ProblemMapper.response(refusal.problem(servlet)));
