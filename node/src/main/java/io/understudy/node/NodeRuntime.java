@@ -7,6 +7,7 @@ import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.cluster.witness.ProductVersion;
+import io.understudy.core.config.GroupConfiguration;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.PeerFacts;
@@ -359,6 +360,9 @@ public final class NodeRuntime implements AutoCloseable {
             leases.start();
             // Before anything that this life of the node sees.
             happenings.started(ProductVersion.current());
+            List<GroupConfiguration> now = configurations.groups();
+            // An instance that was taken from this node meanwhile has to be left in good order.
+            recoveries.configure(configurations.groupsLeft().orElse(now));
             replicated.listen(document -> configure());
             configure();
         } catch (IOException | RuntimeException e) {

@@ -59,6 +59,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
     private final List<Consumer<Document>> listeners = new CopyOnWriteArrayList<>();
     private final SecureRandom random = new SecureRandom();
     private final FormerDocuments former;
+    private final Optional<Document> atStart;
     private volatile Optional<Document> current;
 
     /**
@@ -94,7 +95,8 @@ public final class ReplicatedConfiguration implements AutoCloseable {
         // Of what else is kept in this way nobody goes back to an earlier one.
         int kept = space.equals(SPACE) ? FORMER : 0;
         this.former = new FormerDocuments(directory.resolve("former"), kept, alarm);
-        this.current = load();
+        this.atStart = load();
+        this.current = atStart;
         if (node.isVoter()) {
             voter.serve(server);
         }
@@ -105,6 +107,11 @@ public final class ReplicatedConfiguration implements AutoCloseable {
     /** Looks now for what others have put in force. Any thread. */
     public void lookSoon() {
         value.lookSoon();
+    }
+
+    /** Returns the configuration that was on this member's disk, whatever it has learned since. */
+    public Optional<Document> atStart() {
+        return atStart;
     }
 
     /** Returns the configuration as this member knows it; empty if there never was one. */

@@ -112,6 +112,14 @@ public final class Configurations {
         return read.groups();
     }
 
+    /** Returns the groups as this node left them, if others are in force by now. */
+    public Optional<List<GroupConfiguration>> groupsLeft() {
+        return replicated
+                .atStart()
+                .filter(left -> !replicated.current().equals(Optional.of(left)))
+                .map(left -> groups(left.text()));
+    }
+
     /** Returns an instance in force. */
     public Optional<InstanceConfiguration> instance(InstanceName name) {
         return groups().stream()
