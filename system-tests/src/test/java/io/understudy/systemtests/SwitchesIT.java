@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.understudy.devices.visit.EmulatedAgents;
 import io.understudy.systemtests.lab.Tool;
 import io.understudy.web.browser.Browser;
@@ -201,15 +202,23 @@ class SwitchesIT {
                         .part("POST", "devices/jobs", "{\"kind\":\"PUSH\",\"group\":\"many\"}");
         assertEquals(202, ordered.status(), ordered::body);
 
-        String killed =
-                await(cluster, Layout.ALPHA, "devices/jobs", all -> good(all) >= MANY / 10)
-                        .at("/0/node")
-                        .asText();
+        JsonNode begun =
+                await(
+                        cluster,
+                        Layout.ALPHA,
+                        "devices/jobs",
+                        all -> push(all).path("good").asInt() >= MANY / 10);
+        String killed = push(begun).get("node").asText();
         cluster.killNodes(List.of(killed));
         int before = switches.configured();
         String other = Layout.other(killed);
         JsonNode job =
-                await(cluster, other, "devices/jobs", all -> all.at("/0/ended").isTextual()).get(0);
+                push(
+                        await(
+                                cluster,
+                                other,
+                                "devices/jobs",
+                                all -> push(all).path("ended").isTextual()));
         System.out.printf(
                 "%d switches in %d s; %s was killed after %d of them%n",
                 MANY, Duration.ofNanos(System.nanoTime() - began).toSeconds(), killed, before);
@@ -222,7 +231,15 @@ class SwitchesIT {
         assertEquals(List.of(), switches.unlikeTheFirstOrUnsaved(MANY));
     }
 
-    private static int good(JsonNode jobs) {
-        return jobs.at("/0/kind").asText().equals("PUSH") ? jobs.at("/0/good").asInt() : 0;
+    /**
+     * Returns the newest push: a node that takes the jobs over may order the night's comparison.
+     */
+    private static JsonNode push(JsonNode jobs) {
+        for (JsonNode job : jobs) {
+            if (job.path("kind").asText().equals("PUSH")) {
+                return job;
+            }
+        }
+        return MissingNode.getInstance();
     }
 }
