@@ -3,6 +3,7 @@ package io.understudy.systemtests.lab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
@@ -57,8 +58,9 @@ class LoginsIT {
     /** How long logins are watched after a fault, beyond those that wait. */
     private static final Duration AFTERWARDS = Duration.ofSeconds(2);
 
-    /** A lease lasts for two seconds, and is renewed every 0.4. */
-    private static final Duration LEAST_LEASE = Duration.ofMillis(700);
+    /** Half of what is left of a right when its renewal is due. */
+    private static final Duration LEAST_LEASE =
+            Timers.FAST.right().minus(Timers.FAST.renewal()).dividedBy(2);
 
     private static final List<String> PROGRAMS =
             List.of("eapol_test", "freeradius", "openssl", "hostapd", "wpa_supplicant");
