@@ -1,8 +1,9 @@
 package io.understudy.core.config;
 
 import io.understudy.core.instance.InstanceName;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
 /** Which parts of a group file a change touched, as far as they concern one instance. */
 public final class ChangedParts {
@@ -12,27 +13,25 @@ public final class ChangedParts {
     private ChangedParts() {}
 
     /**
-     * Returns the keys of the instance and of its group that have other values, without repetition;
-     * none for an instance that is new.
+     * Returns for each instance the keys of it and of its group that have other values, without
+     * repetition; an instance that is new or unchanged is left out.
      */
-    public static List<String> of(
-            List<GroupConfiguration> before,
-            List<GroupConfiguration> after,
-            InstanceName instance) {
-        Optional<GroupConfiguration> group =
-                after.stream()
-                        .filter(
-                                g ->
-                                        g.instances().stream()
-                                                .anyMatch(i -> i.name().equals(instance)))
-                        .findFirst();
-        if (group.isEmpty()) {
-            return List.of();
+    public static Map<InstanceName, List<String>> of(
+            List<GroupConfiguration> before, List<GroupConfiguration> after) {
+        List<String> fields = GroupDiff.between(before, after).stream().map(Change::field).toList();
+        Map<InstanceName, List<String>> all = new HashMap<>();
+        for (GroupConfiguration group : after) {
+            group.instances().forEach(one -> all.put(one.name(), keys(fields, group, one.name())));
         }
-        String ofGroup = group.get().name() + ".";
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
+    private static List<String> keys(
+            List<String> fields, GroupConfiguration group, InstanceName instance) {
+        String ofGroup = group.name() + ".";
         String ofInstance = ofGroup + INSTANCES + "[" + instance + "].";
-        return GroupDiff.between(before, after).stream()
-                .map(Change::field)
+        return fields.stream()
                 .filter(field -> field.startsWith(ofGroup))
                 .map(
                         field ->

@@ -53,7 +53,10 @@ final class CronDays {
     int longestStep() {
         int longest = 0;
         LocalDate before = null;
-        for (LocalDate day = BEGIN; day.isBefore(END); day = day.plusDays(1)) {
+        // Asked for each instance of a group file: most schedules repeat week by week.
+        boolean weekly = !either && ofMonth.nextClearBit(1) > 31 && months.nextClearBit(1) > 12;
+        LocalDate end = weekly ? BEGIN.plusWeeks(2) : END;
+        for (LocalDate day = BEGIN; day.isBefore(end); day = day.plusDays(1)) {
             if (contains(day)) {
                 long step = before == null ? 0 : day.toEpochDay() - before.toEpochDay();
                 longest = Math.max(longest, (int) step);

@@ -54,7 +54,8 @@ class ChangeEffectTest {
     }
 
     private static List<String> parts(String before, String after, String instance) {
-        return ChangedParts.of(groups(before), groups(after), InstanceName.of(instance));
+        return ChangedParts.of(groups(before), groups(after))
+                .getOrDefault(InstanceName.of(instance), List.of());
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.understudy.node.configuration;
 import io.understudy.cluster.configuration.Document;
 import io.understudy.core.config.ChangedParts;
 import io.understudy.core.config.GroupConfiguration;
-import io.understudy.core.config.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,15 +44,12 @@ public final class RecentChanges {
     synchronized void learned(Document document) {
         List<GroupConfiguration> now = groups.apply(document.text());
         last.values().removeIf(changed -> age(changed) > SOON.toNanos());
-        for (GroupConfiguration group : now) {
-            for (InstanceConfiguration instance : group.instances()) {
-                List<String> parts = ChangedParts.of(inForce, now, instance.name());
-                if (!parts.isEmpty()) {
-                    Changed changed = new Changed(document.author(), parts, nanos.getAsLong());
-                    last.put(instance.name(), changed);
-                }
-            }
-        }
+        ChangedParts.of(inForce, now)
+                .forEach(
+                        (instance, parts) ->
+                                last.put(
+                                        instance,
+                                        new Changed(document.author(), parts, nanos.getAsLong())));
         inForce = now;
     }
 
