@@ -33,6 +33,7 @@ final class Activation {
 
     static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
         if (outcome == StepOutcome.DONE) {
+            t.s.fresh = false;
             if (step == Step.SERVICES_START) {
                 begun(t);
                 boolean home = t.self().equals(t.settings.home());

@@ -221,7 +221,9 @@ final class Claiming {
         }
         if (found.isEmpty()) {
             t.s.granted = true;
-            t.s.fresh = claim.newest().isEmpty();
+            // A first tenure that ended before its databases were made leaves that to the next.
+            t.s.fresh =
+                    claim.newest().map(e -> t.s.fresh && e.writer().equals(t.self())).orElse(true);
             t.s.inSyncBefore = claim.newest().map(LedgerEntry::inSync).orElse(Set.of(t.self()));
             t.writeLedger(firstEntry(t));
         } else {

@@ -175,7 +175,6 @@ final class LeaseKeeping {
         t.s.held = false;
         t.s.granted = false;
 
-        t.s.fresh = false;
         t.s.beyond = false;
         Pinning.forgetConsent(t);
         t.s.claimAcceptsLoss = false;

@@ -57,6 +57,25 @@ class ReleaseTest {
     }
 
     @Test
+    void a_first_tenure_that_ends_before_its_database_is_made_leaves_that_to_the_next() {
+        Bench b = new Bench(ALPHA, Timers.FAST, true, false);
+        b.slow = Optional.of(Step.DATABASE_CREATE);
+        b.start();
+        b.advance(MOMENT);
+        assertEquals(Phase.ACTIVATING, b.situation.phase());
+        b.slow = Optional.empty();
+        b.votersAnswer = false;
+        b.advance(Timers.FAST.lease());
+        assertEquals(Phase.STANDBY, b.situation.phase());
+
+        b.votersAnswer = true;
+        b.advance(Timers.FAST.lease());
+
+        assertEquals(Phase.ACTIVE, b.situation.phase());
+        assertFalse(b.did(Step.DATABASE_PRIMARY), "there is no copy to promote");
+    }
+
+    @Test
     void a_kill_that_fails_releases_nothing() {
         Bench b = serving();
         b.failing.add(Step.KILL);
