@@ -32,6 +32,12 @@ final class LeaseClaims {
     /** The same while answers are waited for: a list or its answer may be lost. */
     private static final Duration AGAIN = Duration.ofMillis(50);
 
+    /** For each further entry the next list waits so much longer. */
+    private static final long PER_ENTRY_NANOS = 200_000;
+
+    /** Longer lists wait no longer: a lease has to be renewed in time. */
+    private static final int LONG_LIST = 256;
+
     /** Answers to lists before the last so many are not waited for. */
     private static final int REMEMBERED = 64;
 
@@ -55,6 +61,10 @@ final class LeaseClaims {
     private ListNumber changedBy;
     private boolean changed = true;
     private boolean hurried;
+
+    /** Of so many votes a voter told when it was last asked. */
+    private int told;
+
     private Optional<Moment> renewing = Optional.empty();
     private Optional<Moment> listed = Optional.empty();
 
@@ -187,14 +197,22 @@ final class LeaseClaims {
 
     /** Returns when the next list is due; empty: nothing needs to be said. */
     Optional<Moment> due(Moment now, boolean awaits) {
-        if (changed || listed.isEmpty()) {
+        if (listed.isEmpty()) {
             return Optional.of(now);
         }
+        // A list costs each voter by its length: hundreds of instances must not keep them busy.
+        int entries = Math.min(Math.max(claims.size(), told), LONG_LIST);
+        Duration longer = Duration.ofNanos(PER_ENTRY_NANOS * Math.max(0, entries - 1));
+        Moment soonest = listed.get().plus(longer);
+        if (changed) {
+            return Optional.of(soonest.isAfter(now) ? soonest : now);
+        }
         if (hurried || renewing.isPresent()) {
-            return Optional.of((hurried ? listed : renewing).get().plus(LeaseMember.TOGETHER));
+            Moment gathered = (hurried ? listed : renewing).get().plus(LeaseMember.TOGETHER);
+            return Optional.of(soonest.isAfter(gathered) ? soonest : gathered);
         }
         if (awaits) {
-            return Optional.of(listed.get().plus(AGAIN));
+            return Optional.of(soonest.plus(longer).plus(AGAIN));
         }
         return isHeardByAll() ? Optional.empty() : Optional.of(listed.get().plus(CALM));
     }
@@ -255,6 +273,7 @@ final class LeaseClaims {
     /** Takes the answer to a list. */
     void answered(LeaseAnswer answer, Moment now) {
         look(now);
+        answer.told().ifPresent(all -> told = all.votes().size());
         if (answer.newest().isAfter(last)) {
             liveAs(answer.newest().life() + 1);
         }

@@ -37,6 +37,8 @@ public final class Pools {
         return task -> {
             Thread thread = new Thread(task, name + "-" + count.incrementAndGet());
             thread.setDaemon(true);
+            // Not that of the thread which makes it.
+            thread.setPriority(Thread.NORM_PRIORITY);
             return thread;
         };
     }

@@ -1,8 +1,11 @@
 package io.understudy.node.recovery;
 
+import io.understudy.host.thread.Pools;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -28,6 +31,9 @@ public final class DecisionThread implements AutoCloseable {
                         t.setPriority(Thread.MAX_PRIORITY);
                         return t;
                     });
+
+    private final ExecutorService effects =
+            Executors.newSingleThreadExecutor(Pools.named("understudy-effects"));
 
     public DecisionThread() {
         thread.setRemoveOnCancelPolicy(true);
@@ -63,6 +69,18 @@ public final class DecisionThread implements AutoCloseable {
         }
     }
 
+    /**
+     * Begins what a decision asks for on a second thread, in the order given: the renewals of
+     * hundreds of instances must not wait behind their events, ledger calls and steps.
+     */
+    void carryOut(Runnable effect) {
+        try {
+            effects.execute(guarded(effect));
+        } catch (RejectedExecutionException closing) {
+            LOG.log(System.Logger.Level.DEBUG, "the node is stopping; an effect is dropped");
+        }
+    }
+
     /** Runs {@code task} after {@code delay}, unless cancelled. */
     ScheduledFuture<?> after(Duration delay, Runnable task) {
         return thread.schedule(guarded(task), Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
@@ -82,5 +100,12 @@ public final class DecisionThread implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+        effects.shutdown();
+        try {
+            // The last events of an orderly stop are among them.
+            effects.awaitTermination(2, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -158,7 +158,9 @@ public final class InstanceLoop implements AutoCloseable {
         for (Effect effect : decision.effects()) {
             begin(effect);
         }
-        timing.look(recovery, before, event, situation, now).ifPresent(around.moves()::completed);
+        timing.look(recovery, before, event, situation, now)
+                .ifPresent(
+                        move -> around.decisions().carryOut(() -> around.moves().completed(move)));
         if (wake != null) {
             wake.cancel(false);
         }
@@ -174,9 +176,9 @@ public final class InstanceLoop implements AutoCloseable {
         }
     }
 
+    /** Lease and guard are told at once; all else follows in its order on another thread. */
     private void begin(Effect effect) {
         LeaseVotes leases = around.leases();
-        Ledger ledger = around.peering().ledger();
         if (effect instanceof Effect.ReadLease) {
             leases.read(instance).thenAccept(lease -> post(new Event.LeaseRead(lease)));
         } else if (effect instanceof Effect.HoldLease h) {
@@ -184,7 +186,19 @@ public final class InstanceLoop implements AutoCloseable {
                     .thenAccept(outcome -> post(new Event.LeaseAnswered(outcome)));
         } else if (effect instanceof Effect.ReleaseLease) {
             leases.release(instance);
-        } else if (effect instanceof Effect.ReadLedger) {
+        } else if (effect instanceof Effect.Guard g) {
+            g.validUntil()
+                    .ifPresentOrElse(
+                            until -> around.guard().lease(instance, g.epoch(), until),
+                            () -> around.guard().noLease(instance, g.epoch()));
+        } else {
+            around.decisions().carryOut(() -> beginLater(effect));
+        }
+    }
+
+    private void beginLater(Effect effect) {
+        Ledger ledger = around.peering().ledger();
+        if (effect instanceof Effect.ReadLedger) {
             answer(ledger.read(instance), Event.LedgerRead::new);
         } else if (effect instanceof Effect.ClaimLedger c) {
             answer(ledger.claim(instance, c.epoch()), Event.LedgerClaimed::new);
@@ -205,12 +219,7 @@ public final class InstanceLoop implements AutoCloseable {
     }
 
     private void beginLocal(Effect effect) {
-        if (effect instanceof Effect.Guard g) {
-            g.validUntil()
-                    .ifPresentOrElse(
-                            until -> around.guard().lease(instance, g.epoch(), until),
-                            () -> around.guard().noLease(instance, g.epoch()));
-        } else if (effect instanceof Effect.Execute e) {
+        if (effect instanceof Effect.Execute e) {
             lane.execute(e);
         } else if (effect instanceof Effect.Nudge) {
             all.nudge();
