@@ -150,6 +150,20 @@ public record Timers(
                 value.apply(Timer.RELOGIN_MOST));
     }
 
+    /**
+     * Returns the timers that hold for a group of so many instances. A node that starts dozens at
+     * once is too busy for the shortest leases: above 16 the lease grows, to 2.5 s at most.
+     */
+    public Timers forInstances(int count) {
+        Duration least = Duration.ofMillis(Math.min(2_500, 500 + 30L * count));
+        if (count <= 16 || lease.compareTo(least) >= 0) {
+            return this;
+        }
+        Duration fifth = least.dividedBy(5);
+        Duration every = renewEvery.compareTo(fifth) > 0 ? renewEvery : fifth;
+        return with(Map.of(Timer.LEASE, least, Timer.RENEW_EVERY, every));
+    }
+
     /** Returns every timer of a group under its key, as a group file has it. */
     public Map<String, String> byKey() {
         Map<String, String> all = new LinkedHashMap<>();

@@ -151,4 +151,13 @@ class TimerArithmeticTest {
     void refusesOtherTexts(String text) {
         assertTrue(DurationText.parse(text).isEmpty());
     }
+
+    @Test
+    void theLeaseOfManyInstancesGrowsAndALongerOneStays() {
+        assertEquals(Timers.FAST, Timers.FAST.forInstances(16));
+        assertEquals(Duration.ofMillis(2_000), Timers.FAST.forInstances(50).lease());
+        assertEquals(Duration.ofMillis(2_500), Timers.FAST.forInstances(200).lease());
+        assertEquals(List.of(), TimerArithmetic.check(Timers.FAST.forInstances(200)));
+        assertEquals(Timers.CLASSIC, Timers.CLASSIC.forInstances(200));
+    }
 }

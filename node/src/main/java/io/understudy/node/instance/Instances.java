@@ -74,7 +74,7 @@ public record Instances(
                 instance.name(),
                 instance.home(),
                 instance.backup(),
-                group.timers(),
+                group.timers().forInstances(group.instances().size()),
                 group.failover() == GroupConfiguration.Mode.AUTOMATIC,
                 group.fallback() == GroupConfiguration.Mode.AUTOMATIC,
                 data(instance.databases()),

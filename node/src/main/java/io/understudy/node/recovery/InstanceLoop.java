@@ -2,6 +2,7 @@ package io.understudy.node.recovery;
 
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Lease;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
@@ -17,6 +18,7 @@ import io.understudy.node.instance.InstanceParts;
 import io.understudy.node.instance.StepProblem;
 import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -180,7 +182,7 @@ public final class InstanceLoop implements AutoCloseable {
     private void begin(Effect effect) {
         LeaseVotes leases = around.leases();
         if (effect instanceof Effect.ReadLease) {
-            leases.read(instance).thenAccept(lease -> post(new Event.LeaseRead(lease)));
+            leases.read(instance).thenAccept(this::read);
         } else if (effect instanceof Effect.HoldLease h) {
             leases.hold(instance, h.epoch(), h.length())
                     .thenAccept(outcome -> post(new Event.LeaseAnswered(outcome)));
@@ -193,6 +195,17 @@ public final class InstanceLoop implements AutoCloseable {
                             () -> around.guard().noLease(instance, g.epoch()));
         } else {
             around.decisions().carryOut(() -> beginLater(effect));
+        }
+    }
+
+    /** A lease that is free is told at the node's pace, as a claim may follow. */
+    private void read(Optional<Lease> lease) {
+        Event event = new Event.LeaseRead(lease);
+        Duration wait = lease.filter(Lease::isFree).isPresent() ? all.pace().next() : Duration.ZERO;
+        if (wait.isZero()) {
+            post(event);
+        } else {
+            around.decisions().run(() -> around.decisions().after(wait, () -> decide(event)));
         }
     }
 

@@ -84,11 +84,13 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private final Coalesced nudge;
     private final Map<NodeName, Coalesced> attention = new ConcurrentHashMap<>();
     private final Moment begun;
+    private final ClaimPace pace;
     private volatile boolean stoppingAll;
     private List<GroupConfiguration> configured = List.of();
 
     public Recoveries(Surroundings around) {
         this.around = around;
+        this.pace = new ClaimPace(around.nanos());
         this.begun = new Moment(around.nanos().getAsLong());
         this.reporter =
                 new ReportMaker(
@@ -315,6 +317,10 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     /** Returns when this process was there for its peers, at the latest: proof came before. */
     Moment begun() {
         return begun;
+    }
+
+    ClaimPace pace() {
+        return pace;
     }
 
     /** Lets the peers read the lease now. */
