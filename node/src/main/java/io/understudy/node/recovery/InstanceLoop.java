@@ -44,6 +44,7 @@ public final class InstanceLoop implements AutoCloseable {
     private volatile Optional<String> trouble = Optional.empty();
     private volatile Phase shownPhase = Phase.STANDBY;
     private boolean closed;
+    private volatile boolean toldFree;
 
     /**
      * @param all the loops of this node, this one included
@@ -184,6 +185,7 @@ public final class InstanceLoop implements AutoCloseable {
         if (effect instanceof Effect.ReadLease) {
             leases.read(instance).thenAccept(this::read);
         } else if (effect instanceof Effect.HoldLease h) {
+            toldFree = false;
             leases.hold(instance, h.epoch(), h.length())
                     .thenAccept(outcome -> post(new Event.LeaseAnswered(outcome)));
         } else if (effect instanceof Effect.ReleaseLease) {
@@ -198,10 +200,15 @@ public final class InstanceLoop implements AutoCloseable {
         }
     }
 
-    /** A lease that is free is told at the node's pace, as a claim may follow. */
+    /**
+     * A lease that has become free is told at the node's pace, as a claim may follow. One that
+     * stays free is not: parked instances would hold up a failover.
+     */
     private void read(Optional<Lease> lease) {
         Event event = new Event.LeaseRead(lease);
-        Duration wait = lease.filter(Lease::isFree).isPresent() ? all.pace().next() : Duration.ZERO;
+        boolean free = lease.filter(Lease::isFree).isPresent();
+        Duration wait = free && !toldFree ? all.pace().next() : Duration.ZERO;
+        toldFree = free;
         if (wait.isZero()) {
             post(event);
         } else {
