@@ -24,6 +24,9 @@ class WithinIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
+    /** The service's {@code delay}: so long it may be down before the instance moves. */
+    private static final Duration DELAY = Duration.ofSeconds(5);
+
     @Test
     @Order(1)
     void aServiceThatCrashesIsRestartedInPlace(Cluster cluster) {
@@ -45,6 +48,7 @@ class WithinIT {
         cluster.awaitNormal();
         Set<Long> killed = new HashSet<>();
         try (Load load = cluster.load()) {
+            long began = System.nanoTime();
             Await.until(
                     "the other node serves",
                     LIMIT,
@@ -59,7 +63,11 @@ class WithinIT {
                                 .isPresent();
                     });
             // Restarts of the last minutes count, so also that of an earlier test.
-            assertTrue(killed.size() >= 3, "killed before the move: " + killed.size());
+            // On a busy host the delay is over before the attempts are used up.
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
+            assertTrue(
+                    killed.size() >= 3 || !killed.isEmpty() && took.compareTo(DELAY) >= 0,
+                    "killed before the move: " + killed.size() + ", in " + took);
             load.awaitWritesAfter(System.nanoTime(), LIMIT);
             load.finish().assertGood();
         }
