@@ -14,7 +14,7 @@ const $ = (id) => document.getElementById(id);
 const model = {
   // The version and document that the text was made from; null until the first answer.
   base: null,
-  // What the node says of the text as it is: { view } or { problem }, and in which language; null while it has not answered.
+  // The node's answer to the text as it is: { view } or { problem }, and in which language; null while it has not answered.
   verdict: null,
   // The refusal that tells who applied another version meanwhile.
   overtaken: null,

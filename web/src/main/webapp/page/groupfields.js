@@ -1,5 +1,5 @@
 // The fields of the group file's form: which keys have one, and how a value becomes a line and the line a value.
-// What a key may say, and what is meant without it, is told by the node.
+// The node tells what a key may say, and what is meant without it.
 
 import { exactNumber } from "./yaml.js";
 

@@ -12,7 +12,7 @@ const model = {
   text: null, tree: null, keys: null, unread: null,
   chosen: { group: 0, instance: 0 },
 };
-// What each field and button of the form does, by its id.
+// The group file changes as each field and button of the form says, by its id.
 let deeds = new Map();
 let asked = 0;
 

@@ -87,7 +87,7 @@ class FailoverIT {
         Outages.hold(Fault.HANG_ACTIVE, cluster);
         ClusterView.Instance after = cluster.instance(Layout.BETA).orElseThrow();
         cluster.awaitWhole(Layout.BETA);
-        // Nobody else has had the votes since: same tenure, same holder.
+        // The holder has had the votes all along: the tenure is the same.
         ClusterView.Instance later = cluster.instance(Layout.BETA).orElseThrow();
         assertEquals(Layout.BETA, later.holder());
         assertEquals(after.epoch(), later.epoch());

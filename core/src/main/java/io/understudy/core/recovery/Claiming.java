@@ -169,7 +169,7 @@ final class Claiming {
             return;
         }
         if (t.s.stopAfterwards) {
-            // Nothing was begun, so nothing needs to be stopped.
+            // The instance has not begun here, so it needs no stop.
             Deactivation.release(t);
             return;
         }

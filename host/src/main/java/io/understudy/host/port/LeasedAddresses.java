@@ -85,7 +85,7 @@ public final class LeasedAddresses implements AddressGate, AutoCloseable {
         try {
             pass(moved);
         } catch (IOException e) {
-            // What cannot be renewed must go: it would silence addresses whose leases hold.
+            // The gate goes if it cannot be renewed: it would silence addresses whose leases hold.
             LOG.log(System.Logger.Level.DEBUG, "the gate is made anew", e);
             Map<IpAddress, Long> again = new HashMap<>(all);
             again.keySet().removeIf(a -> !told.containsKey(a) && !moved.containsKey(a));
