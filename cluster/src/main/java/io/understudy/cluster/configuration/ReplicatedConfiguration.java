@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -48,10 +49,14 @@ public final class ReplicatedConfiguration implements AutoCloseable {
     /** Changes of different things in one text may meet. */
     private static final int TRIES = 5;
 
+    /** An answer waits for the listeners as long as for so many rounds of calls. */
+    private static final int LISTENING_ROUNDS = 4;
+
     private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
     private final NodeName self;
     private final Path file;
+    private final Duration limit;
     private final Clock clock;
     private final Consumer<String> alarm;
     private final RegisterVoter voter;
@@ -88,6 +93,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
             Suffrage suffrage)
             throws IOException {
         this.self = node.name();
+        this.limit = limit;
         this.clock = clock;
         this.alarm = alarm;
         this.voter = new RegisterVoter(space, directory.resolve("voter"), alarm, suffrage);
@@ -186,7 +192,8 @@ public final class ReplicatedConfiguration implements AutoCloseable {
         random.nextBytes(id);
         String proposal = HexFormat.of().formatHex(id);
         String time = OffsetDateTime.now(clock).truncatedTo(ChronoUnit.SECONDS).toString();
-        return value.change(
+        CompletionStage<Optional<String>> chosen =
+                value.change(
                         (present, attempt) -> {
                             Optional<Document> old = present.map(ReplicatedConfiguration::parse);
                             if (!old.map(Document::version).equals(expected)) {
@@ -200,12 +207,27 @@ public final class ReplicatedConfiguration implements AutoCloseable {
                                     text(
                                             new Document(
                                                     version, proposal, text, author, self, time)));
-                        })
-                .thenApply(chosen -> chosen.map(ReplicatedConfiguration::parse))
-                .thenApply(
-                        now ->
-                                new Outcome(
-                                        now.map(d -> d.id().equals(proposal)).orElse(false), now));
+                        });
+        CompletableFuture<Optional<Document>> inForce =
+                chosen.thenApply(now -> now.map(ReplicatedConfiguration::parse))
+                        .toCompletableFuture();
+        answerDespiteListeners(proposal, inForce);
+        return inForce.thenApply(
+                now -> new Outcome(now.map(d -> d.id().equals(proposal)).orElse(false), now));
+    }
+
+    /**
+     * A configuration that is in force here was accepted, however long its listeners take: the
+     * first instance of a host waits for PostgreSQL to be unpacked.
+     */
+    private void answerDespiteListeners(
+            String proposal, CompletableFuture<Optional<Document>> inForce) {
+        long wait = limit.multipliedBy(LISTENING_ROUNDS).toNanos();
+        CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS)
+                .execute(
+                        () ->
+                                current.filter(now -> now.id().equals(proposal))
+                                        .ifPresent(now -> inForce.complete(Optional.of(now))));
     }
 
     private void learned(String text) {

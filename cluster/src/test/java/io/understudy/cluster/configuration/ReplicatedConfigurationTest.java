@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +79,17 @@ class ReplicatedConfigurationTest {
         assertEquals(
                 Optional.of(List.of("group: a\n", "group: c\n")),
                 Optional.of(members.get(WITNESS).heard.stream().map(Document::text).toList()));
+    }
+
+    @Test
+    void aConfigurationIsAcceptedThoughAListenerIsStillBusyWithIt() {
+        CompletableFuture<Void> unpacked = new CompletableFuture<>();
+        members.get(ALPHA).it.listen(document -> unpacked.join());
+        try {
+            assertTrue(propose(ALPHA, Optional.empty(), "group: a\n").accepted());
+        } finally {
+            unpacked.complete(null);
+        }
     }
 
     @Test

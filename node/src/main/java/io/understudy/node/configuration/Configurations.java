@@ -382,10 +382,14 @@ public final class Configurations {
                     .propose(expected, text, by)
                     .toCompletableFuture()
                     .get(LIMIT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException e) {
             throw new RefusedException(
                     ErrorCode.OUTCOME_UNKNOWN,
-                    Phrase.of("no-majority-members-confirmed", e.getMessage()));
+                    Phrase.of("no-majority-members-confirmed", e.getCause().getMessage()));
+        } catch (TimeoutException e) {
+            throw new RefusedException(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    Phrase.of("no-majority-confirmed-in-time", LIMIT_SECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RefusedException(
