@@ -4,6 +4,7 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.process.StopMode;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Map;
@@ -95,6 +96,12 @@ public interface DatabaseEngine extends AutoCloseable {
      */
     void pathsChanged(Upstream upstream, Optional<String> lost)
             throws DatabaseException, InterruptedException;
+
+    /**
+     * Notes on disk that the very first copy is to be made here, so that a later life of this node
+     * makes it if this one does not get that far. Does nothing where there is or was a copy.
+     */
+    void expectCreation() throws IOException;
 
     /**
      * Leaves with a stopped copy what a human needs to start it by itself, without Understudy. The

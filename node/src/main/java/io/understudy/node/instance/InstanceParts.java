@@ -280,6 +280,13 @@ public final class InstanceParts implements AutoCloseable {
         }
     }
 
+    /** Notes on disk that the first copy of each database is to be made here. */
+    public void expectCreation() throws IOException {
+        for (DatabaseEngine engine : engines.values()) {
+            engine.expectCreation();
+        }
+    }
+
     /** Leaves with each stopped copy how to start it by itself. */
     void leaveBehind() throws DatabaseException {
         for (DatabaseEngine engine : engines.values()) {

@@ -18,9 +18,12 @@ import io.understudy.node.instance.InstanceParts;
 import io.understudy.node.instance.StepProblem;
 import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Function;
@@ -221,12 +224,34 @@ public final class InstanceLoop implements AutoCloseable {
         if (effect instanceof Effect.ReadLedger) {
             answer(ledger.read(instance), Event.LedgerRead::new);
         } else if (effect instanceof Effect.ClaimLedger c) {
-            answer(ledger.claim(instance, c.epoch()), Event.LedgerClaimed::new);
+            answer(
+                    ledger.claim(instance, c.epoch()).thenCompose(this::beforeFirstEntry),
+                    Event.LedgerClaimed::new);
         } else if (effect instanceof Effect.WriteLedger w) {
             answer(ledger.write(w.entry()), written -> new Event.LedgerWritten(w.entry(), written));
         } else {
             beginLocal(effect);
         }
+    }
+
+    /**
+     * The ledger's first entry says that this node has the databases, before they are made: its
+     * disk has to know that they are still to come, in case the node dies in between.
+     */
+    private CompletionStage<Ledger.Claim> beforeFirstEntry(Ledger.Claim claim) {
+        if (!claim.granted() || claim.newest().isPresent()) {
+            return CompletableFuture.completedFuture(claim);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        parts().expectCreation();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    return claim;
+                },
+                around.workers());
     }
 
     private <T> void answer(CompletionStage<T> asked, Function<T, Event> known) {

@@ -46,7 +46,7 @@ record CopyDirectory(Path root, Optional<Account> account) {
         return root.resolve("data.incoming");
     }
 
-    /** Is there while this node makes the very first copy. */
+    /** Is there while the very first copy is this node's to make. */
     private Path creating() {
         return root.resolve("creating");
     }
@@ -101,8 +101,7 @@ record CopyDirectory(Path root, Optional<Account> account) {
 
     /** Notes on disk that the first copy is being made, until {@link #install}. */
     void beginCreation() throws IOException {
-        Files.deleteIfExists(creating());
-        Files.createFile(creating());
+        Files.write(creating(), new byte[0]);
         DurableFile.syncDirectory(root);
     }
 

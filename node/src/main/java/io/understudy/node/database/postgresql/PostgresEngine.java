@@ -275,6 +275,14 @@ public final class PostgresEngine implements DatabaseEngine {
     }
 
     @Override
+    public void expectCreation() throws IOException {
+        if (!directory.hasTraces()) {
+            directory.prepare();
+            directory.beginCreation();
+        }
+    }
+
+    @Override
     public void leaveBehind() throws DatabaseException {
         if (!directory.exists()) {
             return;

@@ -229,6 +229,22 @@ class PostgresEngineTest {
     }
 
     @Test
+    void makesTheFirstDatabaseThatAFormerLifeOfTheNodeNeverBegan() throws Exception {
+        Epoch later = new Epoch(3);
+        alpha.engine.expectCreation();
+        alpha.engine.primary(later, ReplicationMode.ASYNCHRONOUS, false, LIMIT);
+        assertEquals(DatabaseRole.PRIMARY, alpha.engine.observe().role());
+
+        alpha.engine.expectCreation();
+        alpha.engine.stop(later, StopMode.KILL, LIMIT);
+        Files.move(alpha.root().resolve("data"), directory.resolve("lost"));
+        assertThrows(
+                DatabaseException.class,
+                () -> alpha.engine.primary(later, ReplicationMode.ASYNCHRONOUS, false, LIMIT),
+                "a copy that was lost is not replaced by an empty one");
+    }
+
+    @Test
     void goesOnWithTheFirstDatabaseWhereItsCreationWasCut() throws Exception {
         Epoch later = new Epoch(3);
         assertThrows(
