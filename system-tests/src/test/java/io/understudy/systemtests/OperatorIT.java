@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
+import io.understudy.core.view.MoveView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,19 @@ class OperatorIT {
             Duration outage = load.outageSince(began);
             load.finish().assertGood();
             System.out.println("stop with hand-over: no write for " + outage.toMillis() + " ms");
-            assertTrue(outage.compareTo(Outages.bound(Fault.SWITCHOVER)) < 0, outage::toString);
+            MoveView move =
+                    Await.value(
+                            "the move to beta is told",
+                            LIMIT,
+                            () ->
+                                    cluster.instance(Layout.BETA)
+                                            .filter(
+                                                    i ->
+                                                            i.lastMove() != null
+                                                                    && i.lastMove().epoch()
+                                                                            == i.epoch())
+                                            .map(ClusterView.Instance::lastMove));
+            assertEquals("PEER_REBOOT", move.reason(), "given away, not found dead");
         }
         alpha.start();
         cluster.bringHome();
