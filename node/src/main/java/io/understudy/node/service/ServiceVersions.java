@@ -71,7 +71,8 @@ final class ServiceVersions {
 
     /** Returns whether something runs that only another start makes as it is configured. */
     boolean waitsForStart() {
-        return runs && !present.of().runsLike(configuration);
+        // The comparison is long, and is asked for each second of every service.
+        return isOutdated() && !present.of().runsLike(configuration);
     }
 
     ServiceConfiguration configuration() {
