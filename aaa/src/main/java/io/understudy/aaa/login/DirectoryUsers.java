@@ -4,8 +4,8 @@ import io.understudy.aaa.directory.DirectoryAnswer;
 import io.understudy.aaa.directory.DirectoryServers;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
-import io.understudy.aaa.policy.Entitlement;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.Ruling;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +29,7 @@ public final class DirectoryUsers {
     }
 
     /** Returns the rights of a request's user; a refusal unless the password is theirs. */
-    public CompletableFuture<Optional<Entitlement>> logIn(
+    public CompletableFuture<Optional<Ruling>> logIn(
             Packet request, byte[] password, Policy policy, Instant now) {
         // Directories take a bind without a password for a guest's, and say yes.
         if (password.length == 0) {
@@ -43,26 +43,25 @@ public final class DirectoryUsers {
     }
 
     /** Returns the rights of a request's user, whom the device has let in before. */
-    public CompletableFuture<Optional<Entitlement>> entitle(
-            Packet request, Policy policy, Instant now) {
+    public CompletableFuture<Optional<Ruling>> ruleOn(Packet request, Policy policy, Instant now) {
         return ask(request, Optional.empty(), policy, now);
     }
 
-    private static CompletableFuture<Optional<Entitlement>> refused(String why) {
-        return CompletableFuture.completedFuture(Optional.of(Entitlement.refused(why, "")));
+    private static CompletableFuture<Optional<Ruling>> refused(String why) {
+        return CompletableFuture.completedFuture(Optional.of(Ruling.refused(why, "")));
     }
 
-    private CompletableFuture<Optional<Entitlement>> ask(
+    private CompletableFuture<Optional<Ruling>> ask(
             Packet request, Optional<byte[]> password, Policy policy, Instant now) {
         return directory
                 .ask(Policy.person(request.text(Attribute.USER_NAME)), password, now)
                 .thenApply(answer -> answer.map(said -> rights(said, request, policy, now)));
     }
 
-    private static Entitlement rights(
+    private static Ruling rights(
             DirectoryAnswer answer, Packet request, Policy policy, Instant now) {
         return answer.obstacle()
-                .map(obstacle -> Entitlement.refused(obstacle.words(), RULE))
-                .orElseGet(() -> policy.entitleMember(answer.groups(), request, now));
+                .map(obstacle -> Ruling.refused(obstacle.words(), RULE))
+                .orElseGet(() -> policy.ruleOnMember(answer.groups(), request, now));
     }
 }

@@ -6,10 +6,10 @@ import io.understudy.aaa.packet.MacAddress;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.policy.Device;
-import io.understudy.aaa.policy.Entitlement;
 import io.understudy.aaa.policy.KnownPassword;
 import io.understudy.aaa.policy.KnownPassword.Form;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.Ruling;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +74,7 @@ public final class Logins {
     }
 
     /** Returns the verdict that follows from {@link DirectoryUsers#logIn}. */
-    public static LoginVerdict byDirectory(Optional<Entitlement> said) {
+    public static LoginVerdict byDirectory(Optional<Ruling> said) {
         if (said.isEmpty()) {
             return new LoginVerdict(Outcome.UNKNOWN, DirectoryUsers.SILENT, "", List.of());
         }
@@ -117,11 +117,10 @@ public final class Logins {
 
     /** Decides on a user whom a certificate has proven to be the one of the request. */
     public LoginVerdict decideProven(Packet request, Policy policy, Instant now) {
-        Entitlement entitlement = policy.entitle(request.text(Attribute.USER_NAME), request, now);
-        return entitlement
-                .refusal()
+        Ruling ruling = policy.ruleOn(request.text(Attribute.USER_NAME), request, now);
+        return ruling.refusal()
                 .map(r -> LoginVerdict.refused(r.why(), r.rule()))
-                .orElseGet(() -> accepted("the certificate is right", "", entitlement, null));
+                .orElseGet(() -> accepted("the certificate is right", "", ruling, null));
     }
 
     /** Returns whether a request asks for a method of EAP that needs no tunnel. */
@@ -183,16 +182,15 @@ public final class Logins {
     private LoginVerdict judge(
             Packet request, Policy policy, Instant now, Optional<? extends Shown> shown) {
         String name = request.text(Attribute.USER_NAME);
-        Entitlement entitlement =
+        Ruling ruling =
                 shown.isPresent() && directoryOf(name, policy).isPresent()
                         ? notForDirectory(shown.get())
-                        : policy.entitle(name, request, now);
+                        : policy.ruleOn(name, request, now);
         LoginVerdict verdict =
-                entitlement
-                        .refusal()
+                ruling.refusal()
                         .map(r -> LoginVerdict.refused(r.why(), r.rule()))
                         .or(() -> elsewhere(name, request))
-                        .orElseGet(() -> judge(entitlement, shown));
+                        .orElseGet(() -> judge(ruling, shown));
         if (verdict.outcome() == Outcome.REFUSED && shown.orElse(null) instanceof MsChap2 msChap) {
             return new LoginVerdict(
                     Outcome.REFUSED, verdict.why(), verdict.rule(), List.of(msChap.failure()));
@@ -201,8 +199,8 @@ public final class Logins {
     }
 
     /** A directory tells whether a password is right, and never what it is. */
-    private static Entitlement notForDirectory(Shown password) {
-        return Entitlement.refused(
+    private static Ruling notForDirectory(Shown password) {
+        return Ruling.refused(
                 "the user is not in the tables, and the directory cannot check "
                         + password.method()
                         + ": it needs the password itself, as by PAP or TTLS with PAP",
@@ -222,24 +220,23 @@ public final class Logins {
                 : Optional.empty();
     }
 
-    private static LoginVerdict judge(Entitlement entitlement, Optional<? extends Shown> shown) {
-        if (entitlement.open().isPresent()) {
-            return accepted(
-                    "no password is asked for", entitlement.open().get(), entitlement, null);
+    private static LoginVerdict judge(Ruling ruling, Optional<? extends Shown> shown) {
+        if (ruling.open().isPresent()) {
+            return accepted("no password is asked for", ruling.open().get(), ruling, null);
         }
         if (shown.isEmpty()) {
             return LoginVerdict.refused(
                     "the request has no password that this server can read", "");
         }
         Shown password = shown.get();
-        List<KnownPassword> stored = entitlement.passwords();
+        List<KnownPassword> stored = ruling.passwords();
         if (stored.isEmpty()) {
             return LoginVerdict.refused("the user has no password here", "");
         }
         for (KnownPassword one : stored) {
             if (password.canJudge(one.form()) && password.is(one)) {
                 Attribute proof = password instanceof MsChap2 msChap ? msChap.proof(one) : null;
-                return accepted("the password is right", one.rule(), entitlement, proof);
+                return accepted("the password is right", one.rule(), ruling, proof);
             }
         }
         return stored.stream()
@@ -264,13 +261,12 @@ public final class Logins {
                 stored.rule());
     }
 
-    private static LoginVerdict accepted(
-            String why, String rule, Entitlement entitlement, Attribute proof) {
-        List<Attribute> answer = new ArrayList<>(entitlement.told());
+    private static LoginVerdict accepted(String why, String rule, Ruling ruling, Attribute proof) {
+        List<Attribute> answer = new ArrayList<>(ruling.told());
         if (proof != null) {
             answer.add(proof);
         }
-        return new LoginVerdict(Outcome.ACCEPTED, why, rule, answer, entitlement.limit());
+        return new LoginVerdict(Outcome.ACCEPTED, why, rule, answer, ruling.limit());
     }
 
     /** Returns the name of the method by which the request shows a password, for people. */

@@ -91,12 +91,12 @@ public final class Policy {
     }
 
     /** Returns what the rules say of a user who logs in by this request. */
-    public Entitlement entitle(String name, Packet request, Instant now) {
+    public Ruling ruleOn(String name, Packet request, Instant now) {
         String user = known(name);
         RuleSet own = users.get(user);
         List<String> groupsOfUser = memberships.getOrDefault(user, List.of());
         if (own == null && groupsOfUser.isEmpty()) {
-            return Entitlement.refused("no user of this name is known", "");
+            return Ruling.refused("no user of this name is known", "");
         }
         Gathering gathering = new Gathering(request, now);
         boolean further = true;
@@ -118,12 +118,12 @@ public final class Policy {
      * Returns what the rules say of a user who has nothing here but groups, one at least. One of
      * them has to apply: else a misspelt name or a failed check would let in without any rule.
      */
-    public Entitlement entitleMember(List<String> groupsOfUser, Packet request, Instant now) {
+    public Ruling ruleOnMember(List<String> groupsOfUser, Packet request, Instant now) {
         Gathering gathering = new Gathering(request, now);
         List<RuleSet> sets =
                 groupsOfUser.stream().filter(groups::containsKey).map(groups::get).toList();
         if (sets.isEmpty()) {
-            return Entitlement.refused(
+            return Ruling.refused(
                     "the group " + groupsOfUser.get(0) + " has no rules in the tables", "");
         }
         if (sets.stream().allMatch(rules -> gathering.broken(rules).isPresent())) {
@@ -195,7 +195,7 @@ public final class Policy {
         private final List<KnownPassword> passwords = new ArrayList<>();
         private final List<Attribute> told = new ArrayList<>();
         private Optional<String> open = Optional.empty();
-        private Optional<Entitlement> refusal = Optional.empty();
+        private Optional<Ruling> refusal = Optional.empty();
         private Optional<SessionLimit> limit = Optional.empty();
         private final List<CommandRule> commands = new ArrayList<>();
 
@@ -208,10 +208,10 @@ public final class Policy {
             return rules.checks().stream().filter(c -> c.broken(request).isPresent()).findFirst();
         }
 
-        Entitlement refusedBy(Check check) {
+        Ruling refusedBy(Check check) {
             String has = check.broken(request).orElse("");
             String instead = has.isEmpty() ? "the request has none" : "the request has " + has;
-            return Entitlement.refused(
+            return Ruling.refused(
                     "the rule wants " + check.words() + ", and " + instead, check.rule());
         }
 
@@ -227,11 +227,11 @@ public final class Policy {
             rules.told().forEach(one -> one.addTo(told, before));
         }
 
-        private Optional<Entitlement> refusal(RuleSet rules) {
+        private Optional<Ruling> refusal(RuleSet rules) {
             if (rules.closed().isPresent()) {
                 RuleSet.Closed closed = rules.closed().get();
                 return Optional.of(
-                        Entitlement.refused(
+                        Ruling.refused(
                                 "a rule of " + rules.name() + " lets nobody in: " + closed.why(),
                                 closed.rule()));
             }
@@ -239,24 +239,24 @@ public final class Policy {
                     .filter(end -> !now.isBefore(end.at()))
                     .map(
                             end ->
-                                    Entitlement.refused(
+                                    Ruling.refused(
                                             rules.name() + " has ended on " + end.at(), end.rule()))
                     .or(() -> rules.times().flatMap(times -> outside(rules.name(), times)));
         }
 
-        private Optional<Entitlement> outside(String name, RuleSet.Times times) {
+        private Optional<Ruling> outside(String name, RuleSet.Times times) {
             return times.when().hold(now.atZone(times.zone()))
                     ? Optional.empty()
                     : Optional.of(
-                            Entitlement.refused(
+                            Ruling.refused(
                                     name + " may log in at " + times.when().words() + " only",
                                     times.rule()));
         }
 
-        Entitlement result() {
+        Ruling result() {
             return refusal.orElseGet(
                     () ->
-                            new Entitlement(
+                            new Ruling(
                                     Optional.empty(),
                                     open,
                                     List.copyOf(passwords),

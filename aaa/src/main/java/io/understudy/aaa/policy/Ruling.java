@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param limit how many sessions the user may have at once
  * @param commands what the user may type on devices; the first that fits counts
  */
-public record Entitlement(
+public record Ruling(
         Optional<Refusal> refusal,
         Optional<String> open,
         List<KnownPassword> passwords,
@@ -31,8 +31,8 @@ public record Entitlement(
     public record Refusal(String why, String rule) {}
 
     /** Returns the word on a user who may not log in. */
-    public static Entitlement refused(String why, String rule) {
-        return new Entitlement(
+    public static Ruling refused(String why, String rule) {
+        return new Ruling(
                 Optional.of(new Refusal(why, rule)),
                 Optional.empty(),
                 List.of(),

@@ -9,8 +9,8 @@ import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.CommandRule;
-import io.understudy.aaa.policy.Entitlement;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.Ruling;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,7 @@ final class Administrators {
         Packet request = request(caller, device);
         Optional<DirectoryUsers> directory = logins.directoryOf(caller.user(), policy);
         if (directory.isPresent()) {
-            Optional<Entitlement> said =
+            Optional<Ruling> said =
                     directory.get().logIn(request, password, policy, clock.instant()).join();
             return said.map(rights -> atLevel(Logins.byDirectory(said), rights, level))
                     .orElseGet(() -> AdminVerdict.unknown(DirectoryUsers.SILENT));
@@ -82,14 +82,14 @@ final class Administrators {
             return AdminVerdict.unknown("more passwords wait here than can be checked in time");
         }
         return atLevel(
-                decided.get(), policy.entitle(caller.user(), request, clock.instant()), level);
+                decided.get(), policy.ruleOn(caller.user(), request, clock.instant()), level);
     }
 
-    private static AdminVerdict atLevel(LoginVerdict verdict, Entitlement entitlement, int level) {
+    private static AdminVerdict atLevel(LoginVerdict verdict, Ruling ruling, int level) {
         if (verdict.outcome() != LoginVerdict.Outcome.ACCEPTED) {
             return AdminVerdict.no(verdict.why(), verdict.rule());
         }
-        Optional<Integer> highest = ShellRights.of(entitlement).level();
+        Optional<Integer> highest = ShellRights.of(ruling).level();
         if (highest.isEmpty()) {
             return AdminVerdict.no(
                     "the user has no level on devices, like Cisco-AVPair shell:priv-lvl=15", "");
@@ -135,20 +135,20 @@ final class Administrators {
         Packet request = request(wish.caller(), device);
         String user = wish.caller().user();
         Optional<DirectoryUsers> directory = logins.directoryOf(user, policy);
-        Optional<Entitlement> said =
+        Optional<Ruling> said =
                 directory.isPresent()
-                        ? directory.get().entitle(request, policy, clock.instant()).join()
-                        : Optional.of(policy.entitle(user, request, clock.instant()));
-        return said.map(entitlement -> mayDo(wish, entitlement))
+                        ? directory.get().ruleOn(request, policy, clock.instant()).join()
+                        : Optional.of(policy.ruleOn(user, request, clock.instant()));
+        return said.map(ruling -> mayDo(wish, ruling))
                 .orElseGet(() -> AdminVerdict.unknown(DirectoryUsers.SILENT));
     }
 
-    private static AdminVerdict mayDo(AdminRequest wish, Entitlement entitlement) {
-        if (entitlement.refusal().isPresent()) {
-            Entitlement.Refusal refusal = entitlement.refusal().get();
+    private static AdminVerdict mayDo(AdminRequest wish, Ruling ruling) {
+        if (ruling.refusal().isPresent()) {
+            Ruling.Refusal refusal = ruling.refusal().get();
             return AdminVerdict.no(refusal.why(), refusal.rule());
         }
-        ShellRights rights = ShellRights.of(entitlement);
+        ShellRights rights = ShellRights.of(ruling);
         if (rights.level().isEmpty()) {
             return AdminVerdict.no("the user has no level on devices", "");
         }

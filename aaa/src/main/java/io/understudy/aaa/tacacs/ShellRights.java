@@ -3,7 +3,7 @@ package io.understudy.aaa.tacacs;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.policy.CommandRule;
-import io.understudy.aaa.policy.Entitlement;
+import io.understudy.aaa.policy.Ruling;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +24,10 @@ record ShellRights(Optional<Integer> level, List<String> told, List<CommandRule>
     private static final Pattern SHELL = Pattern.compile("shell:([\\w-]+)([=*])(.*)");
     private static final int HIGHEST = 15;
 
-    static ShellRights of(Entitlement entitlement) {
+    static ShellRights of(Ruling ruling) {
         Optional<Integer> level = Optional.empty();
         List<String> told = new ArrayList<>();
-        for (Attribute one : entitlement.told()) {
+        for (Attribute one : ruling.told()) {
             Matcher pair = SHELL.matcher(isNamed(one, "Cisco-AVPair") ? one.text() : "");
             if (pair.matches() && !pair.group(1).equals("priv-lvl")) {
                 told.add(pair.group(1) + pair.group(2) + pair.group(3));
@@ -35,7 +35,7 @@ record ShellRights(Optional<Integer> level, List<String> told, List<CommandRule>
             Optional<Integer> stated = pair.matches() ? ofPair(pair) : ofNumber(one);
             level = level.or(() -> stated);
         }
-        return new ShellRights(level, List.copyOf(told), entitlement.commands());
+        return new ShellRights(level, List.copyOf(told), ruling.commands());
     }
 
     private static Optional<Integer> ofPair(Matcher pair) {
