@@ -32,6 +32,14 @@
       <groupId>org.snmp4j</groupId>
       <artifactId>snmp4j</artifactId>
     </dependency>
+    <!-- A PostgreSQL for tests. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-part</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

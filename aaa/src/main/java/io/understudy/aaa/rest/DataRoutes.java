@@ -136,16 +136,7 @@ public final class DataRoutes implements PartRoutes {
         routes.put("DELETE devices", q -> devices.remove(q.number()));
         routes.put("DELETE sessions", q -> changes.order(q.number(), Map.of(), q.text("who")));
         routes.put("PUT sessions", q -> changes.order(q.number(), q.words(), q.text("who")));
-        routes.put(
-                "POST imports",
-                q ->
-                        imports.bring(
-                                new SheetImport.Request(
-                                        q.body(),
-                                        q.text("kind"),
-                                        q.text("encoding"),
-                                        q.text("language"),
-                                        q.text("who"))));
+        routes.put("POST imports", q -> imports.bring(SheetImport.Request.of(q)));
         routes.put("DELETE imports", q -> imports.undo(q.number()));
     }
 

@@ -79,16 +79,7 @@ public final class DeviceRoutes implements PartRoutes {
                                                         one.returnsByItself()))
                                 .toList());
         routes.put("GET imports", q -> imports.past());
-        routes.put(
-                "POST imports",
-                q ->
-                        imports.bring(
-                                new SheetImport.Request(
-                                        q.body(),
-                                        q.text("kind"),
-                                        q.text("encoding"),
-                                        q.text("language"),
-                                        q.text("who"))));
+        routes.put("POST imports", q -> imports.bring(SheetImport.Request.of(q)));
         routes.put("DELETE imports", q -> imports.undo(q.number()));
     }
 

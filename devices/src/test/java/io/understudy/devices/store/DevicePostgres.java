@@ -1,169 +1,31 @@
 package io.understudy.devices.store;
 
-import io.understudy.part.store.PartDatabase;
+import io.understudy.part.store.PartPostgres;
 import io.understudy.part.store.SealedSecrets;
 import io.understudy.part.store.WritableCopy;
-import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Comparator;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
-/** A PostgreSQL server of this host with the tables of devices, as a child of the test. */
-public final class DevicePostgres implements AutoCloseable {
-
-    private static final String USER = "devices";
-
-    private final Path programs;
-    private final Path directory;
-    private final Process server;
-    private final int port;
+/** A PostgreSQL server with the tables of devices. */
+public final class DevicePostgres extends PartPostgres {
 
     public DevicePostgres() throws Exception {
-        programs = programs();
-        directory = Files.createTempDirectory("understudy-devices-");
-        if (isRoot()) {
-            run(List.of("chown", "postgres:postgres", directory.toString()));
-        }
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        String data = directory.resolve("data").toString();
-        run(command("initdb", "-D", data, "-U", USER, "-A", "trust", "-E", "UTF8", "--no-sync"));
-        server =
-                builder(
-                                command(
-                                        "postgres",
-                                        "-D",
-                                        data,
-                                        "-p",
-                                        Integer.toString(port),
-                                        "-h",
-                                        "127.0.0.1",
-                                        "-k",
-                                        "",
-                                        "-F"))
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-        awaitAnswer();
         WritableCopy copy = DeviceTables.writable(this::place);
         copy.connect();
         copy.close();
     }
 
-    private static Path programs() throws IOException {
-        Path all = Path.of("/usr/lib/postgresql");
-        Assumptions.assumeTrue(Files.isDirectory(all), "there is no PostgreSQL server");
-        try (Stream<Path> versions = Files.list(all)) {
-            return versions.map(version -> version.resolve("bin"))
-                    .filter(bin -> Files.exists(bin.resolve("postgres")))
-                    .max(Comparator.naturalOrder())
-                    .orElseGet(() -> Assumptions.abort("there is no PostgreSQL server"));
-        }
-    }
-
-    private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
-    }
-
-    /** A server of PostgreSQL refuses to be root's. */
-    private List<String> command(String program, String... arguments) {
-        List<String> command = new ArrayList<>();
-        if (isRoot()) {
-            command.addAll(
-                    List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups"));
-        }
-        command.add(programs.resolve(program).toString());
-        command.addAll(List.of(arguments));
-        return command;
-    }
-
-    private static ProcessBuilder builder(List<String> command) {
-        return new ProcessBuilder(command).directory(new File("/")).redirectErrorStream(true);
-    }
-
-    private static void run(List<String> command) throws Exception {
-        Process process = builder(command).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(command + ": " + said);
-        }
-    }
-
-    private void awaitAnswer() throws Exception {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (true) {
-            try {
-                query("SELECT 1");
-                return;
-            } catch (SQLException notYet) {
-                if (System.nanoTime() > end) {
-                    throw notYet;
-                }
-                TimeUnit.MILLISECONDS.sleep(50);
-            }
-        }
-    }
-
-    public PartDatabase place() {
-        return new PartDatabase("127.0.0.1:" + port, "postgres", USER, "", "test");
-    }
-
     /** Returns a key that seals as that of a service does. */
     public SealedSettings seal() throws IOException {
-        Path key = directory.resolveSibling(directory.getFileName() + ".key");
+        Path key = Files.createTempFile("understudy-devices-", ".key");
         Files.writeString(key, Base64.getEncoder().encodeToString(new byte[32]));
         try {
             return new SealedSettings(SealedSecrets.read(key, new SecureRandom()));
         } finally {
             Files.delete(key);
-        }
-    }
-
-    /** Returns the first column of the first row; null if there is none. */
-    public String query(String sql) throws SQLException {
-        try (Connection connection =
-                        DriverManager.getConnection(
-                                "jdbc:postgresql://127.0.0.1:" + port + "/postgres", USER, "");
-                Statement statement = connection.createStatement()) {
-            if (!statement.execute(sql)) {
-                return null;
-            }
-            try (ResultSet found = statement.getResultSet()) {
-                return found.next() ? found.getString(1) : null;
-            }
-        }
-    }
-
-    @Override
-    public void close() throws IOException {
-        server.destroy();
-        try {
-            if (!server.waitFor(10, TimeUnit.SECONDS)) {
-                server.destroyForcibly().waitFor();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
         }
     }
 }

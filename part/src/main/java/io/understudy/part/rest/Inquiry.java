@@ -10,6 +10,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A question of the console.
@@ -87,7 +88,11 @@ public record Inquiry(String name, Map<String, String> query, byte[] body) {
     /** Returns the body, read as JSON. */
     public <T> T as(Class<T> type) throws PartRefusal {
         try {
-            return JSON.readValue(body, type);
+            return Optional.ofNullable(JSON.readValue(body, type))
+                    .orElseThrow(
+                            () ->
+                                    new PartRefusal(
+                                            PartRefusal.Kind.MALFORMED_REQUEST, "part-body-wrong"));
         } catch (JsonProcessingException e) {
             // Its own message may quote a secret.
             throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "part-body-wrong");

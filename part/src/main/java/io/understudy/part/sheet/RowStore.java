@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Users, devices or the like, as imports see them: all rows of one are read, changed and put back
@@ -46,6 +47,19 @@ public interface RowStore<R> {
     /** Puts rows in the place of those that are there; null removes them. */
     void store(Connection connection, Map<String, R> former, Map<String, R> next)
             throws SQLException;
+
+    /** Returns the keys that {@link #store} is to remove. */
+    static List<String> removed(Map<String, ?> next) {
+        return next.keySet().stream().filter(key -> next.get(key) == null).toList();
+    }
+
+    /** Returns something for each key that {@link #store} is to write. */
+    static <R, T> List<T> written(Map<String, R> next, BiFunction<String, R, T> form) {
+        return next.keySet().stream()
+                .filter(key -> next.get(key) != null)
+                .map(key -> form.apply(key, next.get(key)))
+                .toList();
+    }
 
     /** Returns a secret as the database may have it, the same one if it says the same. */
     static String kept(Optional<SealedSecrets> secrets, String wanted, String stored) {

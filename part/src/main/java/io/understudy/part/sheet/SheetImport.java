@@ -1,9 +1,12 @@
 package io.understudy.part.sheet;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.understudy.part.rest.Inquiry;
 import io.understudy.part.rest.PartRefusal;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.ManyRows;
@@ -31,8 +34,11 @@ public final class SheetImport {
     private static final int FAULTS_TOLD = 200;
     private static final int SAMPLE = 5;
     private static final int KEPT = 20;
+
+    /** The components of a row are kept, and nothing that its methods derive from them. */
     private static final ObjectMapper JSON =
             JsonMapper.builder()
+                    .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
                     .disable(
                             MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
                     .build();
@@ -62,7 +68,18 @@ public final class SheetImport {
      * @param language of the reader
      * @param who brings it; empty for a preview
      */
-    public record Request(byte[] file, String kind, String encoding, String language, String who) {}
+    public record Request(byte[] file, String kind, String encoding, String language, String who) {
+
+        /** Returns what the console asks for. */
+        public static Request of(Inquiry inquiry) {
+            return new Request(
+                    inquiry.body(),
+                    inquiry.text("kind"),
+                    inquiry.text("encoding"),
+                    inquiry.text("language"),
+                    inquiry.text("who"));
+        }
+    }
 
     private RowStore<?> store(String kind) throws PartRefusal {
         RowStore<?> store = stores.get(kind);

@@ -19,18 +19,21 @@ public final class Connections {
         this.place = place;
     }
 
-    /** Something to be done in one transaction. */
-    public interface Work<T> {
-        T in(Connection connection) throws SQLException;
+    /** Something to be done in one transaction, which may end in a refusal that changes nothing. */
+    public interface Refusable<T, E extends Exception> {
+        T in(Connection connection) throws SQLException, E;
     }
 
+    /** Something to be done in one transaction. */
+    public interface Work<T> extends Refusable<T, RuntimeException> {}
+
     /** Reads from the copy that takes changes if it answers, else from any other. */
-    public <T> T read(Work<T> work) throws SQLException {
+    public <T, E extends Exception> T read(Refusable<T, E> work) throws SQLException, E {
         return run(PartDatabase.Wanted.READABLE, work);
     }
 
     /** Changes something, all of it or nothing; fails where no copy takes changes. */
-    public <T> T change(Work<T> work) throws SQLException {
+    public <T, E extends Exception> T change(Refusable<T, E> work) throws SQLException, E {
         return run(PartDatabase.Wanted.WRITABLE, work);
     }
 
@@ -43,7 +46,8 @@ public final class Connections {
         }
     }
 
-    private <T> T run(PartDatabase.Wanted wanted, Work<T> work) throws SQLException {
+    private <T, E extends Exception> T run(PartDatabase.Wanted wanted, Refusable<T, E> work)
+            throws SQLException, E {
         try (Connection connection = place.get().connect(wanted)) {
             try (Statement statement = connection.createStatement()) {
                 statement.execute("SET LOCAL statement_timeout = '" + PATIENCE + "'");

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 
@@ -46,6 +47,17 @@ public final class ToldState {
     /** Returns whether a node serves now. */
     public boolean isActive(String node) {
         return node.equals(state().getProperty("UNDERSTUDY_ACTIVE"));
+    }
+
+    /** Returns whether the instance has one node only. */
+    public boolean standsAlone() {
+        return state().getProperty("UNDERSTUDY_OTHER_NODE", "").isEmpty();
+    }
+
+    /** Returns the instance's virtual addresses. */
+    public List<String> addresses() {
+        String all = state().getProperty("UNDERSTUDY_ADDRESSES", "");
+        return all.isBlank() ? List.of() : List.of(all.strip().split(","));
     }
 
     /** Returns the database with the copies that are told, the one that takes changes first. */
