@@ -16,6 +16,7 @@
     <module>part</module>
     <module>aaa</module>
     <module>devices</module>
+    <module>licences</module>
     <module>node</module>
     <module>ejb</module>
     <module>batch</module>
@@ -110,6 +111,11 @@
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-devices</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-licences</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

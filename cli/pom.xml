@@ -34,6 +34,10 @@
       <groupId>io.understudy</groupId>
       <artifactId>understudy-devices</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-licences</artifactId>
+    </dependency>
     <!-- The guard's netlink and packet sockets. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>

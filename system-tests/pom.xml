@@ -52,6 +52,22 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- A PostgreSQL for tests. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-part</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- A centre, and products that register. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-licences</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The status page as a browser shows it. -->
     <dependency>
       <groupId>io.understudy</groupId>

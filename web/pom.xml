@@ -55,6 +55,16 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-licences</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
       <scope>provided</scope>
@@ -80,6 +90,22 @@
       <groupId>org.glassfish.jersey.inject</groupId>
       <artifactId>jersey-hk2</artifactId>
       <version>${jersey.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- A PostgreSQL for tests. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-part</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- A real licence server. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-licences</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <!-- What only the command uses is in use, too: the rules of the house look at all classes. -->

@@ -52,6 +52,9 @@ function past() {
 
 // `act` does something and shows what came of it; `read` reads the page anew.
 export function sheets(part, kind, act, read) {
+  if (kind !== hooks.kind) {
+    Object.assign(model, { file: null, report: null });
+  }
   hooks = { part, kind, act, read };
   return h("section", { class: "card", "aria-label": t("sheet.title") },
     h("h2", {}, t("sheet.title")),

@@ -24,6 +24,7 @@ import io.understudy.cli.explain.ReplayCommand;
 import io.understudy.cli.help.CompletionCommand;
 import io.understudy.cli.help.ManualCommand;
 import io.understudy.cli.help.UsageErrors;
+import io.understudy.cli.licences.LicencesCommand;
 import io.understudy.cli.node.ClearCommand;
 import io.understudy.cli.node.NodeCommand;
 import io.understudy.cli.node.StandInCommand;
@@ -105,6 +106,7 @@ public final class Main {
         line.addSubcommand(new WitnessCommand(console));
         line.addSubcommand(new RadiusCommand(console));
         line.addSubcommand(new DevicesCommand(console));
+        line.addSubcommand(new LicencesCommand(console));
         line.addSubcommand(new SetupCommand(console, System.in));
         line.addSubcommand(new InviteCommand(console));
         line.addSubcommand(new JoinCommand(console));

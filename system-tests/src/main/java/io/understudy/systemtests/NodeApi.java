@@ -204,6 +204,15 @@ public final class NodeApi {
         return send(method, "/api/v1/" + path, json, Duration.ofSeconds(20));
     }
 
+    /** Brings a file to a part; the path is below /api/v1. */
+    public Answer file(String path, String text) throws IOException {
+        return send(
+                request("/api/v1/" + path, Duration.ofSeconds(20))
+                        .header("Content-Type", "application/octet-stream")
+                        .POST(HttpRequest.BodyPublishers.ofString(text))
+                        .build());
+    }
+
     /** Says who outside the cluster is told what is the matter, and who may read by SNMP. */
     public Answer notices(String settings) throws IOException {
         String body = "{\"settings\":" + settings + "}";
@@ -266,14 +275,17 @@ public final class NodeApi {
         return send(request).status() == 200;
     }
 
+    private HttpRequest.Builder request(String path, Duration limit) throws IOException {
+        return HttpRequest.newBuilder(URI.create(url + path))
+                .timeout(limit)
+                .header("Authorization", "Bearer " + Files.readString(tokenFile).strip())
+                .header("X-Operator", OPERATOR)
+                .header("Accept", "application/json");
+    }
+
     private Answer send(String method, String path, String body, Duration limit)
             throws IOException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(url + path))
-                        .timeout(limit)
-                        .header("Authorization", "Bearer " + Files.readString(tokenFile).strip())
-                        .header("X-Operator", OPERATOR)
-                        .header("Accept", "application/json");
+        HttpRequest.Builder request = request(path, limit);
         if (body == null) {
             request.method(method, HttpRequest.BodyPublishers.noBody());
         } else {

@@ -81,9 +81,10 @@ class DemoIT {
     }
 
     @Test
-    void nobodyIsRefusedWhenTheActiveNodeIsKilled() throws Exception {
-        start("demo", "--aaa", "--headless");
+    void noLoginIsRefusedAndNoReportLostWhenTheActiveNodeIsKilled() throws Exception {
+        start("demo", "--aaa", "--licences", "--headless");
         said("(READY) ");
+        said("(LICENCES) https://");
         String radius = said("RADIUS (\\S+ \\d+ \\d+ \\S+)\n");
         String[] user = said("USER (\\S+ \\S+)\n").split(" ");
         String password = Files.readString(Path.of(user[1])).strip();
@@ -101,6 +102,9 @@ class DemoIT {
                                         .filter(answer -> !answer.isEmpty()));
         assertEquals("Access-Accept", after, "the first answer of the other node");
         said("(Switch: \\d+ logins), 0 refused");
+        String[] reports =
+                said("Products: (\\d+ reports acknowledged, \\d+) counted").split("\\D+");
+        assertEquals(reports[0], reports[1], this::words);
         assertTrue(!Pattern.compile(", [1-9]\\d* refused").matcher(words()).find(), this::words);
         endsWell();
     }

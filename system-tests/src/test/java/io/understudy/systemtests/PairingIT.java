@@ -6,18 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class PairingIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final int OWN_PORT = 15499;
 
     @Test
     @Order(1)
@@ -42,6 +31,7 @@ class PairingIT {
         try (Load load = cluster.load()) {
             load.awaitWritesAfter(System.nanoTime(), LIMIT);
             long events = cluster.node(Layout.ALPHA).told("UNPROTECTED");
+            long epoch = cluster.instance(Layout.ALPHA).orElseThrow().epoch();
             long began = System.nanoTime();
             NodeApi.Answer refused =
                     cluster.node(Layout.BETA).shape("unpair", "{\"keep\":\"beta\"}");
@@ -62,9 +52,9 @@ class PairingIT {
             load.awaitWritesAfter(System.nanoTime(), LIMIT);
             Duration outage = load.outageSince(began);
             System.out.println("unpair: no write for " + outage.toMillis() + " ms");
-            assertTrue(outage.compareTo(Duration.ofSeconds(2)) < 0, outage::toString);
-            Path left = awaitLeft(cluster, Layout.BETA);
-            assertTrue(rowsOfCopy(cluster, left) > 0);
+            assertEquals(
+                    epoch, cluster.instance(Layout.ALPHA).orElseThrow().epoch(), "alpha served on");
+            assertTrue(LeftCopy.await(cluster, Layout.BETA).rows("writes") > 0);
             // What would have been told before that is in the log with it.
             cluster.node(Layout.ALPHA).awaitTold("UNPAIRED", 1);
             assertEquals(events, cluster.node(Layout.ALPHA).told("UNPROTECTED"));
@@ -93,7 +83,7 @@ class PairingIT {
             // Away while it was taken out: it learns of it and does not serve.
             cluster.member(Layout.ALPHA).start();
             awaitAlone(cluster, Layout.ALPHA);
-            awaitLeft(cluster, Layout.ALPHA);
+            LeftCopy.await(cluster, Layout.ALPHA);
             assertFalse(cluster.node(Layout.ALPHA).active());
             assertTrue(cluster.node(Layout.BETA).active());
 
@@ -130,67 +120,5 @@ class PairingIT {
                 && instance.protection().equals("ALONE")
                 && group.nodes().get(0).equals(instance.active())
                 && (!mine || instance.inSync().size() <= 1);
-    }
-
-    private static Path awaitLeft(Cluster cluster, String node) {
-        Path databases = cluster.layout().data(node).resolve("databases");
-        return Await.value(
-                "what " + node + " kept is set aside",
-                LIMIT,
-                () -> {
-                    try (Stream<Path> entries = Files.list(databases)) {
-                        return entries.filter(
-                                        p ->
-                                                p.getFileName()
-                                                        .toString()
-                                                        .startsWith(Layout.INSTANCE + ".unpaired-"))
-                                .findFirst();
-                    } catch (IOException e) {
-                        return Optional.empty();
-                    }
-                });
-    }
-
-    /** Starts a copy by itself, as its note says, and counts what the writer wrote. */
-    private static long rowsOfCopy(Cluster cluster, Path left) throws Exception {
-        Path copy = left.resolve(Layout.INSTANCE);
-        Process script =
-                new ProcessBuilder("./start-by-hand.sh", Integer.toString(OWN_PORT))
-                        .directory(copy.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(left.resolve("start.log").toFile())
-                        .start();
-        try {
-            String url =
-                    "jdbc:postgresql://"
-                            + cluster.layout().address(Layout.BETA)
-                            + ":"
-                            + OWN_PORT
-                            + "/"
-                            + Layout.INSTANCE;
-            String password = Files.readString(copy.resolve("password")).strip();
-            return Await.value(
-                    "the copy takes connections",
-                    LIMIT,
-                    () -> {
-                        try (Connection connection =
-                                DriverManager.getConnection(url, Layout.INSTANCE, password)) {
-                            return Optional.of(rows(connection));
-                        } catch (SQLException notYet) {
-                            return Optional.empty();
-                        }
-                    });
-        } finally {
-            script.destroy();
-            assertTrue(script.waitFor(20, TimeUnit.SECONDS), "the script ends");
-        }
-    }
-
-    private static long rows(Connection connection) throws SQLException {
-        try (ResultSet rows =
-                connection.createStatement().executeQuery("SELECT count(*) FROM writes")) {
-            rows.next();
-            return rows.getLong(1);
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.understudy.systemtests;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +13,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /** Parts of the product as services on both nodes of a cluster, and their tables. */
 public final class PartServices {
@@ -23,7 +27,7 @@ public final class PartServices {
     /**
      * Returns a group file with one service more.
      *
-     * @param part its command: {@code radius} or {@code devices}
+     * @param part its command: {@code radius}, {@code devices} or {@code licences}
      */
     public static String with(String group, String part, Path settings) {
         List<String> command =
@@ -60,6 +64,27 @@ public final class PartServices {
                     }
                 });
         return answer.get();
+    }
+
+    /** Waits until a node's part answers as wanted; returns that answer. */
+    static JsonNode await(NodeApi node, String path, Duration limit, Predicate<JsonNode> wanted) {
+        AtomicReference<String> last = new AtomicReference<>("");
+        return Await.value(
+                path + " is answered as expected",
+                limit,
+                last::get,
+                () -> {
+                    try {
+                        NodeApi.Answer answer = node.part("GET", path, null);
+                        last.set(answer.body());
+                        return answer.status() == 200
+                                ? Optional.of(new JsonMapper().readTree(answer.body()))
+                                        .filter(wanted)
+                                : Optional.empty();
+                    } catch (IOException notNow) {
+                        return Optional.empty();
+                    }
+                });
     }
 
     private static String once(Layout layout, String sql) throws IOException, SQLException {

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,22 +117,7 @@ class SwitchesIT {
 
     private static JsonNode await(
             Cluster cluster, String node, String path, Predicate<JsonNode> wanted) {
-        StringBuilder last = new StringBuilder();
-        return Await.value(
-                node + " answers " + path + " as expected",
-                LIMIT,
-                last::toString,
-                () -> {
-                    try {
-                        NodeApi.Answer answer = cluster.node(node).part("GET", path, null);
-                        last.replace(0, last.length(), answer.body());
-                        return answer.status() == 200
-                                ? Optional.of(JSON.readTree(answer.body())).filter(wanted)
-                                : Optional.empty();
-                    } catch (IOException notNow) {
-                        return Optional.empty();
-                    }
-                });
+        return PartServices.await(cluster.node(node), path, LIMIT, wanted);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.understudy.node.face.ConfigurationView;
 import io.understudy.web.aaa.FakeRadius;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.devices.FakeDevices;
+import io.understudy.web.licences.BusyLicences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -252,8 +253,11 @@ class ConsolePagesTest {
     @Test
     void everyPageFitsInEveryLanguage() throws Exception {
         try (FakeRadius radius = new FakeRadius(run);
-                FakeDevices devices = new FakeDevices(run)) {
+                FakeDevices devices = new FakeDevices(run);
+                BusyLicences licences = new BusyLicences(run.getParent())) {
             assertEquals(List.of(), cutTexts());
+            assertEquals(
+                    1, licences.server.contents(1).get("tokens").size(), "looking changes nothing");
             assertFalse(radius.asked.isEmpty() || devices.asked.isEmpty(), "parts were not shown");
         } finally {
             Files.delete(run.resolve("part-aaa"));

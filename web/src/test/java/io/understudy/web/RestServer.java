@@ -38,6 +38,12 @@ import io.understudy.web.instance.MoveResource;
 import io.understudy.web.instance.ServiceResource;
 import io.understudy.web.json.BodyLimit;
 import io.understudy.web.json.JsonBody;
+import io.understudy.web.licences.LicenceAccountResource;
+import io.understudy.web.licences.LicencePart;
+import io.understudy.web.licences.LicenceServerResource;
+import io.understudy.web.licences.LicenceSheetResource;
+import io.understudy.web.licences.PairLicenceResource;
+import io.understudy.web.licences.RegistrationResource;
 import io.understudy.web.member.HostsResource;
 import io.understudy.web.member.MemberResource;
 import io.understudy.web.node.NodeResource;
@@ -189,6 +195,11 @@ final class RestServer implements AutoCloseable {
                         DeviceJobResource.class,
                         DeviceSheetResource.class,
                         InventoryResource.class,
+                        LicenceAccountResource.class,
+                        LicenceServerResource.class,
+                        LicenceSheetResource.class,
+                        PairLicenceResource.class,
+                        RegistrationResource.class,
                         JsonBody.class,
                         BodyLimit.class,
                         ProblemMapper.class,
@@ -208,6 +219,7 @@ final class RestServer implements AutoCloseable {
                         bind(parts).to(Parts.class);
                         bind(new RadiusPart(parts)).to(RadiusPart.class);
                         bind(new DevicePart(parts)).to(DevicePart.class);
+                        bind(new LicencePart(parts)).to(LicencePart.class);
                         bind(gate(tokenFile)).to(AccessGate.class);
                     }
                 });

@@ -61,6 +61,10 @@ final class Demo {
         return layout;
     }
 
+    NodeClient client() {
+        return client;
+    }
+
     DemoMember member(String name) {
         return members.stream().filter(m -> m.name().equals(name)).findFirst().orElseThrow();
     }

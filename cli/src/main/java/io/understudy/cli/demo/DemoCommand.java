@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,7 +37,9 @@ public final class DemoCommand implements Callable<Integer> {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean failed;
     private volatile boolean ending;
-    private LoginStory logins;
+
+    /** The lines of those stories that go on, for the live page. */
+    private final List<Supplier<String>> stories = new ArrayList<>();
 
     @Option(names = "--keep", paramLabel = "DIR")
     private Path keep;
@@ -52,6 +55,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Option(names = "--aaa")
     private boolean aaa;
+
+    @Option(names = "--licences")
+    private boolean licences;
 
     /** Tests run several demos at once. */
     @Option(names = "--network", hidden = true, defaultValue = "127.77.0")
@@ -73,10 +79,13 @@ public final class DemoCommand implements Callable<Integer> {
         if (aaa && cold) {
             throw console.failure(ExitCode.USAGE, "demo.aaa.cold");
         }
+        if (licences && cold) {
+            throw console.failure(ExitCode.USAGE, "demo.licences.cold");
+        }
         Distribution distribution = Distribution.find(console);
         DemoLayout layout = new DemoLayout(directory(), network, portBase);
         try {
-            layout.write(distribution, command, cold, aaa);
+            layout.write(distribution, command, cold, aaa, licences);
             checkPorts(layout);
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "demo.directory", layout.directory(), e);
@@ -111,9 +120,16 @@ public final class DemoCommand implements Callable<Integer> {
                     new ColdStory(demo, console).tell(Hints.active(view.get()));
                 }
                 if (aaa) {
-                    logins = new LoginStory(demo.layout(), console, this::tell);
+                    LoginStory logins = new LoginStory(demo.layout(), console, this::tell);
                     logins.begin();
                     logins.goOn();
+                    stories.add(logins::line);
+                }
+                if (licences) {
+                    ProductStory products = new ProductStory(demo, console, this::tell);
+                    products.begin();
+                    products.goOn();
+                    stories.add(products::line);
                 }
                 watch(demo);
             }
@@ -170,10 +186,7 @@ public final class DemoCommand implements Callable<Integer> {
                 lines.addAll(StatusScreen.lines(view, console));
                 lines.add("");
                 lines.addAll(hints.attempts(view));
-                if (logins != null) {
-                    lines.add("");
-                    lines.add(logins.line());
-                }
+                stories.forEach(story -> lines.addAll(List.of("", story.get())));
             } catch (Failure e) {
                 lines.add(e.getMessage());
                 lines.add(e.next());

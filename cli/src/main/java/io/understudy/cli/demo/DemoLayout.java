@@ -42,6 +42,7 @@ record DemoLayout(Path directory, String network, int portBase) {
     private static final int LOGINS = 12;
     private static final int ACCOUNTING = 13;
     private static final int DATABASE = 32;
+    private static final int PRODUCTS = 44;
     private static final int HTTP = 80;
     private static final int HTTPS = 84;
     private static final int SERVICE = 88;
@@ -103,6 +104,11 @@ record DemoLayout(Path directory, String network, int portBase) {
         return directory.resolve("radius").resolve(name);
     }
 
+    /** Returns a file that has to do with licences: settings, key, token, what products keep. */
+    Path licences(String name) {
+        return directory.resolve("licences").resolve(name);
+    }
+
     int databasePort() {
         return portBase + DATABASE;
     }
@@ -150,8 +156,14 @@ record DemoLayout(Path directory, String network, int portBase) {
      *
      * @param cold whether the database is a file of H2 that is copied, and not replicated
      * @param logins whether both nodes answer RADIUS
+     * @param licences whether products can register
      */
-    void write(Distribution distribution, List<String> command, boolean cold, boolean logins)
+    void write(
+            Distribution distribution,
+            List<String> command,
+            boolean cold,
+            boolean logins,
+            boolean licences)
             throws IOException {
         Path secret = directory.resolve("secret");
         if (!Files.exists(secret)) {
@@ -163,7 +175,15 @@ record DemoLayout(Path directory, String network, int portBase) {
         List<String> group = new ArrayList<>(groupLines(distribution, command, cold));
         if (logins) {
             writeRadius();
-            group.addAll(group.indexOf("    databases:"), radiusLines(distribution));
+            group.addAll(
+                    group.indexOf("    databases:"),
+                    partLines(distribution, "radius", radius("radius.properties")));
+        }
+        if (licences) {
+            writeLicences();
+            group.addAll(
+                    group.indexOf("    databases:"),
+                    partLines(distribution, "licences", licences("licences.properties")));
         }
         Files.write(groupFile(), group);
         Files.write(
@@ -174,13 +194,33 @@ record DemoLayout(Path directory, String network, int portBase) {
                         "password-file=" + databasePassword(NODES.get(0))));
     }
 
-    private void writeRadius() throws IOException {
-        Files.createDirectories(radius(""));
-        if (!Files.exists(radius("key"))) {
+    private static void writeKey(Path file) throws IOException {
+        Files.createDirectories(file.getParent());
+        if (!Files.exists(file)) {
             byte[] key = new byte[32];
             new SecureRandom().nextBytes(key);
-            writePrivately(radius("key"), Base64.getEncoder().encodeToString(key));
+            writePrivately(file, Base64.getEncoder().encodeToString(key));
         }
+    }
+
+    private void writeLicences() throws IOException {
+        writeKey(licences("key"));
+        for (String node : NODES) {
+            Files.writeString(licences(node + ".host"), "the host of " + node + "\n");
+        }
+        Files.write(
+                licences("licences.properties"),
+                List.of(
+                        "# Both nodes are on one host here: only the active one listens, and each has a",
+                        "# file that stands for its machine.",
+                        "licences.active-addresses=" + serviceAddress(),
+                        "licences.port=" + (portBase + PRODUCTS),
+                        "licences.host-file=${UNDERSTUDY_NODE}.host",
+                        "licences.key-file=key"));
+    }
+
+    private void writeRadius() throws IOException {
+        writeKey(radius("key"));
         Files.write(
                 radius("radius.properties"),
                 List.of(
@@ -203,7 +243,7 @@ record DemoLayout(Path directory, String network, int portBase) {
         Files.writeString(file, text + "\n");
     }
 
-    private List<String> radiusLines(Distribution distribution) {
+    private static List<String> partLines(Distribution distribution, String part, Path settings) {
         List<String> command =
                 List.of(
                         Distribution.java(),
@@ -214,11 +254,11 @@ record DemoLayout(Path directory, String network, int portBase) {
                         "-cp",
                         distribution.commandClassPath(),
                         Main.class.getName(),
-                        "radius",
+                        part,
                         "--config",
-                        radius("radius.properties").toString());
+                        settings.toString());
         return List.of(
-                "      - name: radius",
+                "      - name: " + part,
                 "        kind: process",
                 "        runs: both",
                 "        start: " + quoted(command));

@@ -42,7 +42,7 @@ class DemoLayoutTest {
 
     @Test
     void nodeFilesAndGroupFileAreGood() throws IOException {
-        layout.write(distribution, List.of(), false, false);
+        layout.write(distribution, List.of(), false, false, false);
         NodeSetup alpha = setup("alpha");
         assertEquals("http://127.84.3.1:22080", alpha.url());
         assertEquals(layout.data("alpha"), alpha.data());
@@ -56,7 +56,7 @@ class DemoLayoutTest {
     @Test
     void theUsersCommandRunsAsItIs() throws IOException {
         List<String> command = List.of("sh", "-c", "echo \"a: b\" 'c' \\ #d; sleep 100");
-        layout.write(distribution, command, false, false);
+        layout.write(distribution, command, false, false, false);
         ServiceConfiguration service = service(setup("beta"));
         assertEquals(command, service.start());
         assertEquals(new Probe.Alive(), service.probe());
@@ -64,7 +64,7 @@ class DemoLayoutTest {
 
     @Test
     void aColdDemoCopiesAFileOfItsOwn() throws IOException {
-        layout.write(distribution, List.of(), true, false);
+        layout.write(distribution, List.of(), true, false, false);
         InstanceConfiguration instance = instance(setup("alpha"));
         assertEquals(List.of(), instance.databases());
         assertEquals(
@@ -76,20 +76,20 @@ class DemoLayoutTest {
 
     @Test
     void bothNodesAnswerRadiusWhereThatIsAskedFor() throws IOException {
-        layout.write(distribution, List.of(), false, true);
+        layout.write(distribution, List.of(), false, true, false);
         ServiceConfiguration radius = instance(setup("alpha")).services().get(1);
         assertEquals("radius", radius.name());
         assertEquals(RunsOn.BOTH, radius.runs());
         String key = Files.readString(layout.radius("key"));
-        layout.write(distribution, List.of(), false, true);
+        layout.write(distribution, List.of(), false, true, false);
         assertEquals(key, Files.readString(layout.radius("key")));
     }
 
     @Test
     void aKeptDemoKeepsItsSecret() throws IOException {
-        layout.write(distribution, List.of(), false, false);
+        layout.write(distribution, List.of(), false, false, false);
         String secret = Files.readString(directory.resolve("secret"));
-        layout.write(distribution, List.of(), false, false);
+        layout.write(distribution, List.of(), false, false, false);
         assertEquals(secret, Files.readString(directory.resolve("secret")));
     }
 

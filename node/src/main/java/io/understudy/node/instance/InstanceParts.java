@@ -48,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The databases and services of one instance on this node, and the steps on them. */
 public final class InstanceParts implements AutoCloseable {
@@ -119,13 +120,19 @@ public final class InstanceParts implements AutoCloseable {
         return configured.services().stream().anyMatch(s -> s.runs() == RunsOn.BOTH);
     }
 
-    /** Tells those services who serves, and where the databases are. */
+    /** Tells those services who serves, at which addresses, and where the databases are. */
     public void tell(Optional<NodeName> active) {
         if (!hasOnBoth()) {
             return;
         }
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("UNDERSTUDY_ACTIVE", active.map(NodeName::value).orElse(""));
+        lines.put("UNDERSTUDY_OTHER_NODE", partner.map(one -> one.name().value()).orElse(""));
+        lines.put(
+                "UNDERSTUDY_ADDRESSES",
+                configured.virtualAddresses().stream()
+                        .map(one -> one.address().toString())
+                        .collect(Collectors.joining(",")));
         String server = active.flatMap(made::member).map(Member::address).orElse("");
         int number = 1;
         for (DatabaseEngine engine : engines.values()) {

@@ -34,7 +34,8 @@ public final class Texts {
                     "texts",
                     "/io/understudy/web/part/texts",
                     "/io/understudy/web/aaa/texts",
-                    "/io/understudy/web/devices/texts");
+                    "/io/understudy/web/devices/texts",
+                    "/io/understudy/web/licences/texts");
 
     private static final Map<String, Map<String, String>> ALL = loadAll();
 

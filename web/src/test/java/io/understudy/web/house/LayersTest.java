@@ -221,6 +221,7 @@ class LayersTest {
                     .dependOnClassesThat(
                             resideInAPackage("io.understudy.aaa..")
                                     .or(resideInAPackage("io.understudy.devices.."))
+                                    .or(resideInAPackage("io.understudy.licences.."))
                                     .or(resideInAPackage("io.understudy.part.."))
                                     .and(
                                             DescribedPredicate.not(
@@ -236,7 +237,8 @@ class LayersTest {
                     .resideInAnyPackage(
                             "io.understudy.part..",
                             "io.understudy.aaa..",
-                            "io.understudy.devices..")
+                            "io.understudy.devices..",
+                            "io.understudy.licences..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(

@@ -1,0 +1,2 @@
+/** The command that runs the licence server. */
+package io.understudy.cli.licences;

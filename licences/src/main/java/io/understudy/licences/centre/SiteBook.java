@@ -1,0 +1,278 @@
+package io.understudy.licences.centre;
+
+import io.understudy.licences.account.EntitlementBook;
+import io.understudy.licences.file.CentreAnswer;
+import io.understudy.licences.file.SignedFile;
+import io.understudy.licences.file.SignedKind;
+import io.understudy.licences.file.SiteInvitation;
+import io.understudy.licences.file.SiteRequest;
+import io.understudy.licences.name.ServerKeys;
+import io.understudy.licences.name.ServerName;
+import io.understudy.licences.store.LicenceFields;
+import io.understudy.licences.store.RandomWords;
+import io.understudy.licences.view.BroughtFile;
+import io.understudy.licences.view.Entitlement;
+import io.understudy.licences.view.LicenceFile;
+import io.understudy.licences.view.ListedSite;
+import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.store.BoundSql;
+import io.understudy.part.store.ManyRows;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The centre's side: it invites sites, takes their accounts and use, and tells them their
+ * entitlements.
+ */
+public final class SiteBook {
+
+    /** Where sites call, at the products' port. */
+    public static final String PATH = "/v1/synchronisation";
+
+    private final ServerKeys keys;
+    private final ServerName name;
+    private final Clock clock;
+    private final SecureRandom random;
+
+    private record Site(long id, String name, String secret, String key, long number) {}
+
+    public SiteBook(ServerKeys keys, ServerName name, Clock clock, SecureRandom random) {
+        this.keys = keys;
+        this.name = name;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** Returns all sites, by name. */
+    public List<ListedSite> list(Connection connection) throws SQLException {
+        return BoundSql.all(
+                connection,
+                "SELECT id, name, url, coalesce(key, '') fingerprint, seen, (SELECT count(*) FROM understudy_licence_account"
+                        + " WHERE coalesce(site, 0) = s.id) accounts FROM understudy_licence_site s ORDER BY name",
+                row ->
+                        new ListedSite(
+                                row.getLong("id"),
+                                row.getString("name"),
+                                row.getString("url"),
+                                row.getString("fingerprint"),
+                                BoundSql.time(row, "seen"),
+                                row.getLong("accounts")));
+    }
+
+    /**
+     * Invites a site. One that is there keeps its accounts, and is refused until it has this file.
+     */
+    public LicenceFile invite(Connection connection, String typed)
+            throws SQLException, PartRefusal {
+        LicenceFields fields = new LicenceFields(0);
+        String site = fields.needed("site", typed);
+        fields.check();
+        String secret = RandomWords.next(random);
+        long id =
+                BoundSql.number(
+                        connection,
+                        "INSERT INTO understudy_licence_site (name, secret, called) VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE"
+                                + " SET secret = excluded.secret, called = excluded.called, key = NULL, number = 0 RETURNING id",
+                        site,
+                        RandomWords.hash(secret),
+                        name.now(connection));
+        return SignedFile.write(
+                SignedKind.INVITATION,
+                site,
+                new SiteInvitation(
+                        id, site, name.url(connection), keys.authority(connection), secret),
+                keys.signing(connection));
+    }
+
+    /** Removes a site with what it has told; its entitlements have to go first. */
+    public void remove(Connection connection, long id) throws SQLException, PartRefusal {
+        long left =
+                BoundSql.number(
+                        connection,
+                        "SELECT count(*) FROM understudy_licence_entitlement JOIN understudy_licence_account a ON a.id = account WHERE site = ?",
+                        id);
+        if (left > 0) {
+            throw new PartRefusal(
+                    PartRefusal.Kind.MALFORMED_REQUEST, "licences-site-entitled", left);
+        }
+        if (BoundSql.change(connection, "DELETE FROM understudy_licence_site WHERE id = ?", id)
+                == 0) {
+            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "part-no-number", id);
+        }
+    }
+
+    /** Returns whether a secret is that of an invitation. */
+    public boolean knows(Connection connection, String secret) throws SQLException {
+        return BoundSql.number(
+                        connection,
+                        "SELECT id FROM understudy_licence_site WHERE secret = ?",
+                        RandomWords.hash(secret))
+                != 0;
+    }
+
+    /**
+     * Takes a site's request unless it has a newer one, and answers in any case.
+     *
+     * @param called the name by which the site has called; empty for a file
+     */
+    public BroughtFile answer(Connection connection, SignedFile file, String called)
+            throws SQLException, PartRefusal {
+        SiteRequest request = file.content(SiteRequest.class);
+        SignedFile.requireRecipient(request.recipient(), keys.fingerprint(connection));
+        Optional<Site> invited =
+                BoundSql.first(
+                                connection,
+                                "SELECT id, name, secret, key, number FROM understudy_licence_site WHERE id = ?",
+                                row ->
+                                        new Site(
+                                                row.getLong(1),
+                                                row.getString(2),
+                                                row.getString(3),
+                                                row.getString(4),
+                                                row.getLong(5)),
+                                request.site())
+                        .filter(
+                                one ->
+                                        SiteInvitation.proof(one.secret(), file.signer())
+                                                .equals(request.proof()));
+        file.requireSigner(
+                invited.map(one -> Objects.requireNonNullElse(one.key(), file.signer())).stream()
+                        .toList());
+        Site site = invited.orElseThrow();
+        boolean newer = request.number() > site.number();
+        if (newer) {
+            // A licence server is one site: a second invitation moves it.
+            BoundSql.change(
+                    connection,
+                    "UPDATE understudy_licence_site SET key = NULL WHERE key = ?",
+                    file.signer());
+            BoundSql.change(
+                    connection,
+                    "UPDATE understudy_licence_site SET key = ?, number = ?, url = ?, called = ?, seen = ? WHERE id = ?",
+                    file.signer(),
+                    request.number(),
+                    request.url(),
+                    called,
+                    clock.instant(),
+                    site.id());
+            take(connection, site.id(), request.accounts());
+        }
+        CentreAnswer answer =
+                new CentreAnswer(
+                        file.signer(),
+                        Math.max(site.number(), request.number()),
+                        request.number() >= site.number(),
+                        clock.millis(),
+                        name.url(connection),
+                        entitled(connection, "site", site.id()));
+        BoundSql.change(
+                connection,
+                "UPDATE understudy_licence_account SET synchronised = ? WHERE site = ?",
+                clock.instant(),
+                site.id());
+        return new BroughtFile(
+                file.kind().name(),
+                site.name(),
+                file.signer(),
+                newer ? request.accounts().size() : 0,
+                answer.entitlements(),
+                SignedFile.write(SignedKind.ANSWER, site.name(), answer, keys.signing(connection)));
+    }
+
+    private static void take(Connection connection, long site, List<SiteRequest.Used> accounts)
+            throws SQLException {
+        String id = Long.toString(site);
+        ManyRows.execute(
+                connection,
+                "INSERT INTO understudy_licence_account (site, name, note, closed) SELECT a::bigint, b, c, d::boolean"
+                        + " FROM unnest(?, ?, ?, ?) t (a, b, c, d) ON CONFLICT (coalesce(site, 0), name)"
+                        + " DO UPDATE SET note = excluded.note, closed = excluded.closed",
+                accounts.stream()
+                        .map(
+                                one ->
+                                        new String[] {
+                                            id,
+                                            one.name(),
+                                            one.note(),
+                                            Boolean.toString(one.closed())
+                                        })
+                        .toList());
+        BoundSql.change(
+                connection,
+                "DELETE FROM understudy_licence_usage WHERE account IN (SELECT id FROM understudy_licence_account WHERE site = ?)",
+                site);
+        ManyRows.execute(
+                connection,
+                "INSERT INTO understudy_licence_usage SELECT id, c, d::bigint, e::bigint, f::bigint, nullif(g, '')::timestamptz"
+                        + " FROM unnest(?, ?, ?, ?, ?, ?, ?) t (a, b, c, d, e, f, g)"
+                        + " JOIN understudy_licence_account ON coalesce(site, 0) = a::bigint AND name = b",
+                accounts.stream()
+                        .flatMap(
+                                one ->
+                                        one.products().stream()
+                                                .map(
+                                                        use ->
+                                                                new String[] {
+                                                                    id,
+                                                                    one.name(),
+                                                                    use.product(),
+                                                                    Long.toString(use.registered()),
+                                                                    Long.toString(use.used()),
+                                                                    Long.toString(use.reports()),
+                                                                    use.overSince()
+                                                                }))
+                        .toList());
+    }
+
+    /** Returns the entitlements of one account of a site, as a file. */
+    public LicenceFile entitlements(Connection connection, long account)
+            throws SQLException, PartRefusal {
+        String recipient =
+                BoundSql.first(
+                                connection,
+                                "SELECT key FROM understudy_licence_site s JOIN understudy_licence_account a ON a.site = s.id"
+                                        + " WHERE a.id = ? AND key IS NOT NULL",
+                                row -> row.getString(1),
+                                account)
+                        .orElseThrow(
+                                () ->
+                                        new PartRefusal(
+                                                PartRefusal.Kind.MALFORMED_REQUEST,
+                                                "licences-site-unheard"));
+        List<CentreAnswer.Entitled> one = entitled(connection, "id", account);
+        return SignedFile.write(
+                SignedKind.ENTITLEMENTS,
+                one.get(0).name(),
+                new CentreAnswer(recipient, 0, false, clock.millis(), name.url(connection), one),
+                keys.signing(connection));
+    }
+
+    private static List<CentreAnswer.Entitled> entitled(
+            Connection connection, String column, long value) throws SQLException {
+        Map<Long, List<Entitlement>> entitlements = new HashMap<>();
+        List<CentreAnswer.Entitled> accounts =
+                BoundSql.all(
+                        connection,
+                        "SELECT id, name, note FROM understudy_licence_account WHERE "
+                                + column
+                                + " = ? ORDER BY name",
+                        row ->
+                                new CentreAnswer.Entitled(
+                                        row.getString(2),
+                                        row.getString(3),
+                                        entitlements.computeIfAbsent(
+                                                row.getLong(1), id -> new ArrayList<>())),
+                        value);
+        EntitlementBook.of(connection, entitlements.keySet())
+                .forEach(one -> entitlements.get(one.account()).add(one.entitlement()));
+        return accounts;
+    }
+}

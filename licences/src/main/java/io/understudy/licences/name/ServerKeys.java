@@ -1,0 +1,128 @@
+package io.understudy.licences.name;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import io.understudy.licences.client.AuthorityTrust;
+import io.understudy.licences.file.SignedFile;
+import io.understudy.licences.store.KeptSetting;
+import io.understudy.part.store.SealedSecrets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.text.ParseException;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * The keys of the licence server, sealed in its database so that both nodes have them: that of the
+ * authority which products trust, and the one that signs files.
+ */
+public final class ServerKeys {
+
+    private static final KeptSetting<Sealed> KEPT = new KeptSetting<>("keys", Sealed.class);
+
+    private final SealedSecrets seal;
+    private final CertificateMaker maker;
+    private final Clock clock;
+
+    record Sealed(String authority, String authorityKey, String signingKey) {}
+
+    public ServerKeys(SealedSecrets seal, CertificateMaker maker, Clock clock) {
+        this.seal = seal;
+        this.maker = maker;
+        this.clock = clock;
+    }
+
+    /** Makes them for a new licence server. */
+    public void begin(Connection connection) throws SQLException, GeneralSecurityException {
+        if (KEPT.read(connection).isPresent()) {
+            return;
+        }
+        try {
+            ECKey authority = fresh();
+            ECKey signing = fresh();
+            String name = "Understudy licences " + SignedFile.fingerprint(signing).substring(0, 8);
+            byte[] certificate =
+                    maker.authority(name, authority.toKeyPair(), clock.instant()).getEncoded();
+            String pem =
+                    "-----BEGIN CERTIFICATE-----\n"
+                            + Base64.getMimeEncoder(64, new byte[] {'\n'})
+                                    .encodeToString(certificate)
+                            + "\n-----END CERTIFICATE-----\n";
+            KEPT.write(
+                    connection,
+                    new Sealed(
+                            pem,
+                            seal.seal(authority.toJSONString()),
+                            seal.seal(signing.toJSONString())));
+        } catch (JOSEException e) {
+            throw new GeneralSecurityException(e);
+        }
+    }
+
+    private static ECKey fresh() throws JOSEException {
+        return new ECKeyGenerator(Curve.P_256).generate();
+    }
+
+    /** Returns the certificate of the authority, in PEM. */
+    public String authority(Connection connection) throws SQLException {
+        return KEPT.require(connection).authority();
+    }
+
+    /** Returns the key that signs files. */
+    public ECKey signing(Connection connection) throws SQLException {
+        return key(KEPT.require(connection).signingKey());
+    }
+
+    /** Returns the fingerprint by which others know this licence server. */
+    public String fingerprint(Connection connection) throws SQLException {
+        return SignedFile.fingerprint(signing(connection));
+    }
+
+    /** Returns a new key with its certificate for some names; it is never stored. */
+    ShownCertificate.Shown issue(Connection connection, List<ProductName> names)
+            throws SQLException, GeneralSecurityException {
+        Sealed kept = KEPT.require(connection);
+        try {
+            KeyPair own = fresh().toKeyPair();
+            X509Certificate certificate =
+                    maker.server(
+                            names,
+                            own.getPublic(),
+                            AuthorityTrust.certificate(kept.authority()),
+                            key(kept.authorityKey()).toPrivateKey(),
+                            clock.instant());
+            return new ShownCertificate.Shown(
+                    names, own.getPrivate(), certificate, kept.authority(), clock.instant());
+        } catch (JOSEException e) {
+            throw new GeneralSecurityException(e);
+        }
+    }
+
+    /** Returns a secret as the database may have it. */
+    public String seal(String secret) {
+        return seal.seal(secret);
+    }
+
+    /** Returns what {@link #seal} was given. */
+    public String open(String sealed) throws SQLException {
+        return seal.open(sealed)
+                .orElseThrow(
+                        () ->
+                                new SQLException(
+                                        "licences.key-file is not the key with which the database was begun: copy it from the other node"));
+    }
+
+    private ECKey key(String sealed) throws SQLException {
+        try {
+            return ECKey.parse(open(sealed));
+        } catch (ParseException e) {
+            throw new IllegalStateException("what was sealed is a key", e);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.understudy.licences.product;
+
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+
+/** The ports at which products call by HTTPS; addresses come and go while the service runs. */
+public final class ProductPorts implements Closeable {
+
+    private static final System.Logger LOG = System.getLogger(ProductPorts.class.getName());
+    private static final int THREADS = 32;
+
+    /** After a failover all products come back at once. */
+    private static final int WAITING = 2048;
+
+    /** The JDK's server takes these limits as system properties only, before its first use. */
+    private static final Map<String, String> LIMITS =
+            Map.of(
+                    "sun.net.httpserver.maxReqTime", "60",
+                    "sun.net.httpserver.maxRspTime", "120",
+                    "sun.net.httpserver.nodelay", "true",
+                    "jdk.httpserver.maxConnections", "4096");
+
+    private final int port;
+    private final SSLContext tls;
+    private final HttpHandler routes;
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(
+                    THREADS,
+                    THREADS,
+                    1,
+                    TimeUnit.MINUTES,
+                    new ArrayBlockingQueue<>(WAITING),
+                    task -> new Thread(task, "licence-products"));
+    private final Map<String, HttpsServer> open = new HashMap<>();
+    private final Set<String> refused = new HashSet<>();
+
+    public ProductPorts(int port, SSLContext tls, HttpHandler routes) {
+        LIMITS.forEach(System.getProperties()::putIfAbsent);
+        this.port = port;
+        this.tls = tls;
+        this.routes = routes;
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** Listens at an address for good. */
+    public synchronized void listen(String address) throws IOException {
+        HttpsServer server = HttpsServer.create();
+        try {
+            server.bind(new InetSocketAddress(InetAddress.getByName(address), port), WAITING);
+        } catch (IOException e) {
+            // Only a server that has run gives its socket back.
+            server.start();
+            server.stop(0);
+            throw new IOException(
+                    "port " + port + " of " + address + " cannot be had: " + e.getMessage(), e);
+        }
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.setExecutor(threads);
+        server.createContext("/", routes);
+        server.start();
+        open.put(address, server);
+    }
+
+    /**
+     * Listens at addresses or leaves them; one that cannot be had yet is tried at the next call.
+     */
+    public synchronized void keep(List<String> addresses, boolean wanted) {
+        for (String address : addresses) {
+            if (!wanted) {
+                Optional.ofNullable(open.remove(address)).ifPresent(server -> server.stop(0));
+            } else if (!open.containsKey(address)) {
+                try {
+                    listen(address);
+                    refused.remove(address);
+                } catch (IOException e) {
+                    if (refused.add(address)) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "{0}; it is tried again",
+                                e.getMessage());
+                    }
+                }
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        open.values().forEach(server -> server.stop(0));
+        open.clear();
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,2 @@
+/** Answers to the console. */
+package io.understudy.licences.rest;

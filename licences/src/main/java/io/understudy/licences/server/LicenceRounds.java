@@ -1,0 +1,119 @@
+package io.understudy.licences.server;
+
+import io.understudy.licences.centre.CentreCall;
+import io.understudy.licences.name.ShownCertificate;
+import io.understudy.licences.pair.PairLicences;
+import io.understudy.licences.rest.LicenceBooks;
+import io.understudy.licences.store.LicenceLines;
+import io.understudy.licences.view.LicensedHost;
+import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.store.Connections;
+import java.security.GeneralSecurityException;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The work that nobody asks for. A round that fails says so once, and is tried again. */
+final class LicenceRounds {
+
+    private static final System.Logger LOG = System.getLogger(LicenceRounds.class.getName());
+    private static final Duration TIDY_EVERY = Duration.ofMinutes(1);
+
+    private final LicenceLines line;
+    private final Connections connections;
+    private final LicenceBooks books;
+    private final LicensedHost host;
+    private final Clock clock;
+    private final Map<String, String> said = new ConcurrentHashMap<>();
+    private volatile boolean begun;
+    private Instant tidied = Instant.EPOCH;
+
+    private interface Round {
+        void run() throws SQLException, PartRefusal, GeneralSecurityException;
+    }
+
+    LicenceRounds(
+            LicenceLines line,
+            Connections connections,
+            LicenceBooks books,
+            LicensedHost host,
+            Clock clock) {
+        this.line = line;
+        this.connections = connections;
+        this.books = books;
+        this.host = host;
+        this.clock = clock;
+    }
+
+    /**
+     * On each node: what a new database lacks, this node's host, and a certificate for the names of
+     * now.
+     */
+    void keep(ShownCertificate certificate) {
+        attempt(
+                "products cannot be answered",
+                () -> {
+                    if (!begun) {
+                        // A line brings the tables.
+                        line.change(c -> null);
+                        connections.change(
+                                c -> {
+                                    books.keys().begin(c);
+                                    books.name().begin(c, host.node());
+                                    PairLicences.introduce(c, host);
+                                    return null;
+                                });
+                    }
+                    begun = false;
+                    line.change(
+                            c -> {
+                                certificate.keep(c);
+                                return null;
+                            });
+                    begun = true;
+                });
+    }
+
+    /** On the active node: registrations lapse, grace begins and ends, the centre is called. */
+    void serve(CentreCall call) {
+        if (!begun) {
+            return;
+        }
+        if (Duration.between(tidied, clock.instant()).abs().compareTo(TIDY_EVERY) >= 0) {
+            attempt(
+                    "registrations and periods of grace are not looked at",
+                    () -> {
+                        connections.change(
+                                c -> {
+                                    books.desk().lapse(c);
+                                    books.usage().settle(c);
+                                    books.name().tidy(c);
+                                    return null;
+                                });
+                        tidied = clock.instant();
+                    });
+        }
+        attempt(
+                "the centre is not synchronised",
+                () -> {
+                    if (line.change(books.centre()::isDue)) {
+                        call.now();
+                    }
+                });
+    }
+
+    private void attempt(String what, Round round) {
+        try {
+            round.run();
+            said.remove(what);
+        } catch (SQLException | PartRefusal | GeneralSecurityException e) {
+            String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            if (!why.equals(said.put(what, why))) {
+                LOG.log(System.Logger.Level.WARNING, "{0}: {1}; it is tried again", what, why);
+            }
+        }
+    }
+}

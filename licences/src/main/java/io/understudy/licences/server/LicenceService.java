@@ -1,0 +1,176 @@
+package io.understudy.licences.server;
+
+import io.understudy.licences.account.AccountBook;
+import io.understudy.licences.account.TokenBook;
+import io.understudy.licences.account.UsageBook;
+import io.understudy.licences.centre.CentreCall;
+import io.understudy.licences.centre.CentreLink;
+import io.understudy.licences.centre.SiteBook;
+import io.understudy.licences.name.CertificateMaker;
+import io.understudy.licences.name.ServerKeys;
+import io.understudy.licences.name.ServerName;
+import io.understudy.licences.name.ShownCertificate;
+import io.understudy.licences.pair.PairLicences;
+import io.understudy.licences.product.ProductPorts;
+import io.understudy.licences.product.ProductRoutes;
+import io.understudy.licences.product.RegistrationDesk;
+import io.understudy.licences.rest.LicenceBooks;
+import io.understudy.licences.rest.LicenceRoutes;
+import io.understudy.licences.store.LicenceLines;
+import io.understudy.part.rest.PartServer;
+import io.understudy.part.round.RepeatedWork;
+import io.understudy.part.store.Connections;
+import io.understudy.part.store.PartDatabase;
+import io.understudy.part.store.SealedSecrets;
+import io.understudy.part.told.ToldState;
+import java.io.Closeable;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The licence server. It runs on both nodes and keeps nothing but in the database, so after a
+ * failover the other one answers as soon as it has the address and the database takes changes.
+ */
+public final class LicenceService implements Closeable {
+
+    /** By this file the console of the node finds this service. */
+    private static final String PART = "part-licences";
+
+    private static final int LINES = 8;
+    private static final Duration ROUND = Duration.ofSeconds(1);
+    private static final Duration ADDRESSES = Duration.ofMillis(100);
+
+    private final Deque<Closeable> open = new ArrayDeque<>();
+
+    /**
+     * Starts, also while no database answers.
+     *
+     * @throws IOException if the key or the port cannot be had
+     */
+    public LicenceService(LicenceSettings settings, CertificateMaker certificates, Clock clock)
+            throws IOException {
+        try {
+            start(settings, certificates, clock);
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void start(LicenceSettings settings, CertificateMaker certificates, Clock clock)
+            throws IOException {
+        Optional<ToldState> told = settings.stateFile().map(ToldState::new);
+        BooleanSupplier active =
+                () -> told.map(one -> one.isActive(settings.host().node())).orElse(true);
+        Supplier<PartDatabase> place =
+                () -> told.map(one -> one.place(settings.database())).orElse(settings.database());
+        Connections connections = new Connections(place);
+        LicenceBooks books = books(settings, told, certificates, clock);
+        LicenceLines lines = kept(new LicenceLines(place, LINES));
+        ShownCertificate certificate = new ShownCertificate(books.keys(), books.name(), clock);
+        ProductPorts ports =
+                kept(
+                        new ProductPorts(
+                                settings.port(),
+                                certificate.context(),
+                                new ProductRoutes(
+                                        lines,
+                                        connections,
+                                        books.desk(),
+                                        books.sites(),
+                                        books.pairs())));
+        for (String address : settings.addresses()) {
+            ports.listen(address);
+        }
+        if (!settings.activeAddresses().isEmpty()) {
+            kept(
+                    RepeatedWork.every(
+                            ADDRESSES,
+                            "licence-addresses",
+                            () -> ports.keep(settings.activeAddresses(), active.getAsBoolean())));
+        }
+        CentreCall call = new CentreCall(connections, books.centre());
+        LicenceRounds rounds =
+                new LicenceRounds(
+                        kept(new LicenceLines(place, 1)),
+                        connections,
+                        books,
+                        settings.host(),
+                        clock);
+        kept(RepeatedWork.every(ROUND, "licence-certificate", () -> rounds.keep(certificate)));
+        kept(
+                RepeatedWork.every(
+                        ROUND,
+                        "licence-rounds",
+                        () -> {
+                            if (active.getAsBoolean()) {
+                                rounds.serve(call);
+                            }
+                        }));
+        if (settings.stateFile().isPresent()) {
+            kept(
+                    new PartServer(
+                            settings.stateFile().get().resolveSibling(PART),
+                            "licence-console",
+                            new LicenceRoutes(connections, books, call, settings.instance())));
+        }
+    }
+
+    private static LicenceBooks books(
+            LicenceSettings settings,
+            Optional<ToldState> told,
+            CertificateMaker certificates,
+            Clock clock)
+            throws IOException {
+        SecureRandom random = new SecureRandom();
+        ServerKeys keys =
+                new ServerKeys(SealedSecrets.read(settings.keyFile(), random), certificates, clock);
+        ServerName name =
+                new ServerName(
+                        settings.port(),
+                        () ->
+                                Stream.concat(
+                                                told.stream()
+                                                        .flatMap(one -> one.addresses().stream()),
+                                                settings.activeAddresses().stream())
+                                        .distinct()
+                                        .toList(),
+                        () -> told.map(ToldState::standsAlone).orElse(true));
+        UsageBook usage = new UsageBook(clock, settings.grace());
+        AccountBook accounts = new AccountBook(usage);
+        TokenBook tokens = new TokenBook(clock, random);
+        SiteBook sites = new SiteBook(keys, name, clock, random);
+        CentreLink centre =
+                new CentreLink(keys, name, accounts, settings.synchroniseEvery(), clock);
+        return new LicenceBooks(
+                accounts,
+                tokens,
+                usage,
+                new RegistrationDesk(tokens, usage, name, settings.lapse(), clock),
+                keys,
+                name,
+                sites,
+                centre,
+                new PairLicences(keys, centre, sites, clock, random));
+    }
+
+    private <T extends Closeable> T kept(T part) {
+        open.push(part);
+        return part;
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!open.isEmpty()) {
+            open.pop().close();
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.understudy.licences.server;
+
+import io.understudy.licences.name.ProductName;
+import io.understudy.licences.pair.PairLicences;
+import io.understudy.licences.store.LicenceFields;
+import io.understudy.licences.view.LicensedHost;
+import io.understudy.part.settings.PartFile;
+import io.understudy.part.store.PartDatabase;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The licence server's settings, as its configuration file has them.
+ *
+ * @param host the node on which it runs, with that one's host
+ * @param instance whose service it is; empty without a node
+ * @param keyFile seals its keys in the database; the same on both nodes
+ * @param addresses at which it always listens
+ * @param activeAddresses at which it listens while its node serves
+ * @param grace for which an account may use more than it has before that is overdue
+ * @param lapse after so long a silence a registration counts no more
+ * @param synchroniseEvery the schedule of calls to the centre
+ * @param stateFile where a node tells what changes while this service runs
+ */
+public record LicenceSettings(
+        LicensedHost host,
+        String instance,
+        PartDatabase database,
+        Path keyFile,
+        int port,
+        List<String> addresses,
+        List<String> activeAddresses,
+        Duration grace,
+        Duration lapse,
+        Duration synchroniseEvery,
+        Optional<Path> stateFile) {
+
+    private static final String PROGRAM = "understudy-licences";
+    private static final String KEY_FILE = "licences.key-file";
+    private static final String PORT = "licences.port";
+    private static final String ADDRESSES = "licences.addresses";
+    private static final String ACTIVE_ADDRESSES = "licences.active-addresses";
+    private static final String GRACE = "licences.grace-days";
+    private static final String LAPSE = "licences.lapse-days";
+    private static final String EVERY = "licences.synchronise-minutes";
+    private static final String HOST_FILE = "licences.host-file";
+    private static final String CLASS = "licences.class";
+    private static final int USUAL_PORT = 8444;
+    private static final int USUAL_DAYS = 90;
+    private static final int MOST_DAYS = 3650;
+    private static final int USUAL_MINUTES = 60;
+    private static final int MOST_MINUTES = 43_200;
+
+    /**
+     * Reads a file of properties.
+     *
+     * @param hostName the node's name if nothing else gives it one
+     * @throws IOException if it cannot be read
+     * @throws IllegalArgumentException if something in it is wrong; the message says what
+     */
+    public static LicenceSettings read(Path file, Map<String, String> environment, String hostName)
+            throws IOException {
+        PartFile settings =
+                PartFile.read(
+                        file,
+                        environment,
+                        Set.of(
+                                KEY_FILE,
+                                PORT,
+                                ADDRESSES,
+                                ACTIVE_ADDRESSES,
+                                GRACE,
+                                LAPSE,
+                                EVERY,
+                                HOST_FILE,
+                                CLASS));
+        List<String> active = addresses(settings, ACTIVE_ADDRESSES, "");
+        return new LicenceSettings(
+                new LicensedHost(
+                        settings.node(hostName),
+                        hostId(settings),
+                        LicenceFields.plain(settings.text(CLASS).orElse(""))),
+                environment.getOrDefault("UNDERSTUDY_INSTANCE", ""),
+                settings.database("licences", PROGRAM)
+                        .or(() -> settings.toldDatabase(PROGRAM))
+                        .orElseThrow(
+                                () -> new IllegalArgumentException("it needs database.addresses")),
+                settings.path(KEY_FILE)
+                        .orElseThrow(
+                                () ->
+                                        new IllegalArgumentException(
+                                                "it needs "
+                                                        + KEY_FILE
+                                                        + ": its keys are never stored in the open")),
+                settings.number(PORT, USUAL_PORT, 65_535),
+                addresses(settings, ADDRESSES, active.isEmpty() ? "0.0.0.0" : ""),
+                active,
+                Duration.ofDays(settings.number(GRACE, USUAL_DAYS, MOST_DAYS)),
+                Duration.ofDays(settings.number(LAPSE, USUAL_DAYS, MOST_DAYS)),
+                Duration.ofMinutes(settings.number(EVERY, USUAL_MINUTES, MOST_MINUTES)),
+                settings.stateFile());
+    }
+
+    private static String hostId(PartFile settings) throws IOException {
+        Path file = settings.path(HOST_FILE).orElse(Path.of("/etc/machine-id"));
+        String machine =
+                Files.isReadable(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        if (machine.isBlank()) {
+            throw new IllegalArgumentException(
+                    file
+                            + " does not tell this host from others: run systemd-machine-id-setup,"
+                            + " or name another file as "
+                            + HOST_FILE);
+        }
+        return PairLicences.hostId(machine);
+    }
+
+    private static List<String> addresses(PartFile settings, String key, String usual) {
+        return Stream.of(settings.text(key).orElse(usual).split("[,\\s]+"))
+                .filter(one -> !one.isEmpty())
+                .map(
+                        one ->
+                                ProductName.read(one)
+                                        .filter(ProductName::address)
+                                        .orElseThrow(
+                                                () ->
+                                                        new IllegalArgumentException(
+                                                                key
+                                                                        + " takes addresses like 10.77.0.100, not '"
+                                                                        + one
+                                                                        + "'"))
+                                        .text())
+                .toList();
+    }
+}

@@ -1,0 +1,15 @@
+package io.understudy.licences.view;
+
+import java.util.List;
+
+/**
+ * A new licence for a pair, with what its host file said.
+ *
+ * @param replaces the licences of the node's former host
+ */
+public record IssuedLicence(
+        String licence,
+        LicensedHost main,
+        String applicant,
+        List<String> replaces,
+        LicenceFile file) {}

@@ -1,0 +1,17 @@
+package io.understudy.licences.view;
+
+import java.util.List;
+
+/**
+ * The licence server as a whole.
+ *
+ * @param instance whose service it is
+ * @param fingerprint of the key that signs its files
+ * @param centre null if it has none
+ */
+public record LicenceServer(
+        String instance,
+        NameReport name,
+        String fingerprint,
+        CentreState centre,
+        List<ListedSite> sites) {}

@@ -1,0 +1,97 @@
+// One licence for two servers: the nodes' hosts, what is activated on them, and which class may back which.
+
+import { closeButton, openDialog } from "../page/dialog.js";
+import { h } from "../page/dom.js";
+import { $, field, form, inPath, save, send } from "../page/form.js";
+import { may } from "../page/me.js";
+import { readSheets, sheets } from "../page/sheets.js";
+import { t } from "../page/text.js";
+import { actions, bring, button, card, choice, deeds, get, keep, mark, openLicencePage, small, table } from "./shared.js";
+
+const model = { all: null, issues: false, silent: null, problem: null };
+
+async function read() {
+  const [all, server] = await Promise.all([get("licences/pair"), get("licences")]);
+  Object.assign(model, { all, issues: !server.centre });
+  if (may("licences.change")) {
+    await readSheets("licences", "classes");
+  }
+}
+
+function hosts(change) {
+  return card("licences.hosts", small(t("licences.hosts-why")),
+    table(model.all.hosts, "licences.no-hosts", ["licences.node", (one) => one.node], ["licences.host-id", (one) => h("span", { class: "mono" }, one.id)],
+      ["licences.class", (one) => one.hostClass || "–"],
+      change && ["licences.do", (one) => deeds(button("licences.ask-for", "ask", one.node), button("licences.activate", "activate", one.node))]),
+    actions(change && model.issues && button("licences.issue", "issue")));
+}
+
+function state(one) {
+  const now = model.all.hosts.find((host) => host.node === one.node).id;
+  return one.state === "VALID" ? mark("good", t("licences.VALID"))
+    : mark("warn", t(one.state === "ENDED" ? "licences.ENDED" : `licences.REPLACED-${one.role}`, { node: one.node, was: one.host, now, licence: one.licence }));
+}
+
+function activations(change) {
+  return card("licences.activations",
+    table(model.all.activations, "licences.no-activations", ["licences.product", (one) => [one.product, small(one.licence, "mono")]],
+      ["licences.node", (one) => [one.node, small(t(`licences.${one.role}`))]], ["licences.ends", (one) => one.ends || "–"], ["licences.state", state],
+      change && ["licences.do", (one) => button("licences.remove", "deactivate", one.id)]));
+}
+
+function classes(change) {
+  return card("licences.classes", small(t("licences.classes-why")),
+    table(model.all.classes, "licences.no-classes", ["licences.class", (one) => one.name], ["licences.backs", (one) => one.backs.join(", ") || "–"],
+      ["licences.backstwo", (one) => one.backsTwo.join(", ") || "–"],
+      change && ["licences.do", (one) => deeds(button("licences.change", "rule", one.name), button("licences.remove", "drop", one.name))]),
+    actions(change && button("licences.add-class", "rule"), change && model.all.classes.length > 0 && button("licences.export-classes", "export")));
+}
+
+function contents() {
+  const change = may("licences.change");
+  return model.all ? [hosts(change), activations(change), classes(change), change && sheets("licences", "classes", act, read)] : [];
+}
+
+function asks(title, why, fields, now, work) {
+  form(title, [why && h("p", {}, t(why)), fields.length > 0 && h("div", { class: "form" }, fields)], t(now), async () => {
+    await work();
+    await act(read);
+  }, fields[0]?.querySelector("input").id);
+}
+
+const file = () => field("ask-file", "sheet.file", { type: "file", required: true });
+
+function issued({ file: made, main, applicant, replaces, licence }) {
+  keep(made);
+  openDialog([h("h2", {}, licence), h("p", {}, t("licences.issued", { node: main.node, host: main.id })), applicant && h("p", {}, applicant),
+    replaces.length > 0 && h("p", {}, t("licences.replaces", { licences: replaces.join(", ") })), closeButton()], () => {});
+}
+
+function rule(name) {
+  const there = model.all.classes.find((one) => one.name === name);
+  asks(t(there ? "licences.change" : "licences.add-class"), "", [
+    field("ask-name", "licences.class", { required: true, value: name, readonly: Boolean(there), maxlength: 80 }),
+    field("ask-backs", "licences.backs", { value: there?.backs.join(", ") }, "licences.list-hint"),
+    field("ask-two", "licences.backstwo", { value: there?.backsTwo.join(", ") }, "licences.two-hint")], "licences.save",
+  () => send("POST", "licences/pair/classes", { name: $("ask-name").value, backs: [$("ask-backs").value], backsTwo: [$("ask-two").value] }));
+}
+
+const act = openLicencePage({
+  title: "licences.pair-title", needs: "licences.server", model, read, contents,
+  clicks: {
+    ask: (node) => asks(t("licences.ask-for"), "licences.ask-why", [field("ask-applicant", "licences.applicant", { maxlength: 160 })], "licences.save-file",
+      async () => keep(await send("POST", "licences/pair/host-file", { node, applicant: $("ask-applicant").value }))),
+    issue: () => asks(t("licences.issue"), "licences.issue-why", [file(), field("ask-product", "licences.product", { required: true, maxlength: 80 }),
+      field("ask-ends", "licences.ends", {}, "licences.day-hint")], "licences.make",
+    async () => issued(await bring("licences/pair/licences", { product: $("ask-product").value, ends: $("ask-ends").value }, $("ask-file").files[0]))),
+    activate: (node) => asks(t("licences.activate-on", { node }), "", [file(),
+      choice("ask-role", "licences.as", ["MAIN", "STANDBY"].map((role) => [role, t(`licences.${role}`)]),
+        model.all.activations.some((one) => one.role === "MAIN" && one.node !== node) ? "STANDBY" : "MAIN")], "licences.activate-now",
+    () => bring("licences/pair/activations", { node, role: $("ask-role").value }, $("ask-file").files[0])),
+    deactivate: (id) => asks(t("licences.remove-title", { name: model.all.activations.find((one) => String(one.id) === id).licence }),
+      "licences.deactivate-why", [], "licences.remove", () => send("DELETE", `licences/pair/activations/${id}`)),
+    rule,
+    drop: (name) => asks(t("licences.remove-title", { name }), "", [], "licences.remove", () => send("DELETE", `licences/pair/classes/${inPath(name)}`)),
+    export: () => act(() => save("licences/tables/classes", "classes.csv")),
+  },
+});

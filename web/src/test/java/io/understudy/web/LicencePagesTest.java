@@ -1,0 +1,163 @@
+package io.understudy.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.licences.bench.LicenceBench;
+import io.understudy.web.browser.Browser;
+import io.understudy.web.licences.BusyLicences;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console's pages and routes of licences, with a real licence server behind them. */
+@Tag("servers")
+class LicencePagesTest {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir private Path data;
+
+    private static void shows(Browser browser, String text) {
+        browser.until("document.body?.innerText.includes(%s)".formatted(JSON.valueToTree(text)));
+    }
+
+    private static void chooseFile(Browser browser, String field, String text) {
+        browser.value(
+                """
+                {
+                  const files = new DataTransfer();
+                  files.items.add(new File([%s], "carried.txt"));
+                  const field = document.getElementById("%s");
+                  field.files = files.files;
+                  field.dispatchEvent(new Event("change", { bubbles: true }));
+                }
+                """
+                        .formatted(JSON.valueToTree(text), field));
+    }
+
+    @Test
+    void anAdministratorGoesFromANewAccountToACentre() throws Exception {
+        try (BusyLicences licences = new BusyLicences(data);
+                LicenceBench centre = licences.another(data.resolve("centre"));
+                OpenConsole console = OpenConsole.in(data)) {
+            Browser browser = console.browser();
+            browser.click("#accounts");
+            shows(browser, "<b>研发部</b>");
+            shows(browser, "uses more; grace until");
+            browser.look("licence-accounts");
+            browser.click("[data-what=add]");
+            browser.type("Lab");
+            browser.press(Browser.Key.ENTER);
+            browser.click("[data-what=token]");
+            browser.press(Browser.Key.ENTER);
+            browser.until("document.getElementById('token-text')");
+            String token =
+                    browser.value("document.getElementById('token-text').innerText").asText();
+            browser.look("licence-token");
+            assertEquals(
+                    "Lab",
+                    licences.server
+                            .product("lab-1")
+                            .register(
+                                    licences.server.url(LicenceBench.VIRTUAL), token, "Router", "1")
+                            .account());
+            assertFalse(console.server().get("/audit").body().contains(token));
+            browser.press(Browser.Key.ESCAPE);
+
+            browser.click("#registrations");
+            shows(browser, "A second product on router-1-copy");
+            shows(browser, "Its clock is 8 h behind");
+            browser.look("licence-registrations");
+            browser.click("a[href='accounts.html?id=1']");
+            shows(browser, "No product is stopped for this");
+            browser.look("licence-account");
+            browser.click("[data-what=entitle][data-id=order-1]");
+            browser.value("document.getElementById('ask-count').value = 9");
+            browser.press(Browser.Key.ENTER);
+            shows(browser, "covered");
+
+            browser.click("#pair");
+            shows(browser, "Nothing has to be asked for");
+            browser.look("licence-pair");
+            browser.click("[data-what=activate][data-id=beta]");
+            chooseFile(browser, "ask-file", "not a licence");
+            browser.click("#ask button.main");
+            shows(browser, "This is no signed file");
+            browser.press(Browser.Key.ESCAPE);
+
+            browser.click("#server");
+            browser.click("[data-what=rename]");
+            browser.value("document.getElementById('ask-name').value = 'localhost'");
+            browser.press(Browser.Key.ENTER);
+            shows(browser, "Registered products (3) are told");
+            browser.click("#ask button.main");
+            shows(browser, "Products that still call by a former name (127.0.0.1): 3");
+            chooseFile(
+                    browser,
+                    "signed-file",
+                    centre.ask("POST", "sites?name=campus", null).get("text").asText());
+            shows(browser, centre.ask("GET", "server", null).get("fingerprint").asText());
+            browser.click("#ask button.main");
+            browser.click("[data-what=synchronise]");
+            shows(browser, "Synchronised at");
+
+            browser.look("licence-server");
+            assertEquals(4, centre.named("Network").at("/products/0/used").asInt());
+        }
+    }
+
+    @Test
+    void aViewerOfTheConsoleHasWhatTheirRoleInAnAccountAllowsAndChangesAreRecorded()
+            throws Exception {
+        Files.writeString(data.resolve("token"), RestServer.TOKEN);
+        try (RestServer server = new RestServer(data.resolve("token"));
+                BusyLicences licences = new BusyLicences(data)) {
+            String ann =
+                    JSON.readTree(
+                                    server.post(
+                                                    "/people/tokens",
+                                                    "{\"name\":\"ann\",\"role\":\"viewer\",\"days\":1}")
+                                            .body())
+                            .get("token")
+                            .asText();
+            HttpRequest.Builder list =
+                    server.request("/licences/accounts?everywhere=true")
+                            .header("Authorization", "Bearer " + ann);
+            HttpRequest.Builder make =
+                    server.request("/licences/accounts/1/tokens")
+                            .header("Authorization", "Bearer " + ann)
+                            .header("Content-Type", "application/json")
+                            .POST(HttpRequest.BodyPublishers.ofString("{\"days\":1,\"most\":1}"));
+            assertEquals(
+                    0,
+                    JSON.readTree(server.send(list).body()).get("total").asInt(),
+                    "a program is not the person of its name");
+            assertEquals(404, server.send(make).statusCode());
+
+            server.post(
+                    "/licences/accounts/1/people",
+                    "{\"person\":\"token:ann\",\"role\":\"viewer\"}");
+            assertEquals(1, JSON.readTree(server.send(list).body()).get("total").asInt());
+            HttpResponse<String> refused = server.send(make);
+            assertEquals(403, refused.statusCode());
+            assertTrue(refused.body().contains("needs the role operator"), refused.body());
+            server.post(
+                    "/licences/accounts/1/people",
+                    "{\"person\":\"token:ann\",\"role\":\"operator\"}");
+            assertEquals(200, server.send(make).statusCode());
+            assertEquals(2, licences.server.contents(1).get("tokens").size());
+            String records = server.get("/audit").body();
+            assertTrue(
+                    records.contains("person token:ann=VIEWER")
+                            && records.contains("person token:ann=OPERATOR"),
+                    records);
+        }
+    }
+}
