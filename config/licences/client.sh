@@ -101,7 +101,9 @@ case $deed.$# in
     register.4 | register.5)
         token=$(tr -cd 'A-Za-z0-9_' <"$3")
         [ -n "$(get identity)" ] || put "identity=$(word 16)" "secret=$(word 24)" number=0
-        put "url=${1%/}" "authority=$(realpath "$2")"
+        put "authority=$(realpath "$2")"
+        # The same address as ever does not undo a change of name that the product has followed.
+        [ "$(get given)" = "${1%/}" ] || put "given=${1%/}" "url=${1%/}"
         call PUT "" "\"token\":\"$token\",\"product\":$(quoted "$4"),\"version\":$(quoted "${5:-}"),"
         follow
         ;;

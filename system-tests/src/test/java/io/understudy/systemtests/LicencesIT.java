@@ -170,7 +170,7 @@ class LicencesIT {
     }
 
     /** Waits until the page shows who serves, the heartbeat, and from where to where data go. */
-    private void awaitShown(String active, boolean connected) throws IOException {
+    private void awaitShown(String active, boolean connected) throws Exception {
         Browser browser = browsers.get(active);
         if (browser == null) {
             browser =

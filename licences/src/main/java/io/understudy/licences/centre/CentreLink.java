@@ -38,6 +38,7 @@ public final class CentreLink {
     private static final KeptSetting<Joined> JOINED = new KeptSetting<>("centre", Joined.class);
     private static final KeptSetting<Progress> PROGRESS =
             new KeptSetting<>("synchronisation", Progress.class);
+    private static final KeptSetting<String> TOLD_URL = new KeptSetting<>("told", String.class);
     private static final Duration AFTER_TROUBLE = Duration.ofMinutes(1);
 
     private final ServerKeys keys;
@@ -194,7 +195,8 @@ public final class CentreLink {
         PROGRESS.write(
                 connection,
                 new Progress(number, before.answered(), before.dueMillis(), before.trouble()));
-        // An account that changes after this is not the one that the answer confirms.
+        // A name or an account that changes after this is not the one that the answer confirms.
+        TOLD_URL.write(connection, name.url(connection));
         BoundSql.change(
                 connection,
                 "UPDATE understudy_licence_account SET told = coalesce(told, ?) WHERE site IS NULL",
@@ -321,6 +323,7 @@ public final class CentreLink {
         }
         boolean more =
                 !answer.taken()
+                        || !TOLD_URL.read(connection).equals(Optional.of(name.url(connection)))
                         || BoundSql.number(
                                         connection,
                                         "SELECT count(*) FROM understudy_licence_account WHERE site IS NULL AND told IS NULL")

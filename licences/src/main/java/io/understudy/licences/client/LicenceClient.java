@@ -70,7 +70,11 @@ public final class LicenceClient {
                             "number",
                             "0"));
         }
-        state.put(Map.of("url", url.replaceAll("/+$", "")));
+        String given = url.replaceAll("/+$", "");
+        // The same address as ever does not undo a change of name that the product has followed.
+        if (!given.equals(state.get("given"))) {
+            state.put(Map.of("given", given, "url", given));
+        }
         return follow(
                 call(
                         "PUT",

@@ -229,6 +229,7 @@ class CentreTest {
         assertEquals(0, site.ask("GET", "server", null).at("/name/others").asInt());
         site.clock.pass(Duration.ofMinutes(2));
         LicenceBench.until("the former name goes", () -> !site.answersAt(VIRTUAL));
+        product.register(site.url(VIRTUAL), token, "Router", "1");
         assertEquals(2, product.report(1).standing().reports());
     }
 

@@ -151,8 +151,9 @@ public class LicenceServerResource {
     @Path("centre")
     @Needs(LicencePart.CHANGE)
     @Operation(summary = "Leave the centre; its entitlements stay")
-    public Map<?, ?> leave() throws RefusedException {
-        return part.ask("DELETE", "centre", null, Map.class);
+    public LicenceServer leave() throws RefusedException {
+        part.ask("DELETE", "centre", null, Map.class);
+        return server();
     }
 
     /** Invites a site. */

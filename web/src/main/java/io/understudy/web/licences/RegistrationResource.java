@@ -74,11 +74,13 @@ public class RegistrationResource {
     @Path("{identity}")
     @Needs(LicencePart.ACCOUNT)
     @Operation(summary = "Free the licences of a product that is gone; for the account's operators")
-    public Map<?, ?> remove(@PathParam("identity") String identity) throws RefusedException {
-        return part.ask(
+    public Map<String, String> remove(@PathParam("identity") String identity)
+            throws RefusedException {
+        part.ask(
                 "DELETE",
                 LicencePart.changedBy(caller, "registrations/" + PartPath.word(identity)),
                 null,
                 Map.class);
+        return Map.of("identity", identity);
     }
 }
