@@ -102,8 +102,10 @@ class DemoIT {
                                         .filter(answer -> !answer.isEmpty()));
         assertEquals("Access-Accept", after, "the first answer of the other node");
         said("(Switch: \\d+ logins), 0 refused");
+        int before = words().length();
         String[] reports =
-                said("Products: (\\d+ reports acknowledged, \\d+) counted").split("\\D+");
+                said("(?s)^.{" + before + "}.*Products: (\\d+ reports acknowledged, \\d+) counted")
+                        .split("\\D+");
         assertEquals(reports[0], reports[1], this::words);
         assertTrue(!Pattern.compile(", [1-9]\\d* refused").matcher(words()).find(), this::words);
         endsWell();

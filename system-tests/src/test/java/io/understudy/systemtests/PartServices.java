@@ -67,7 +67,8 @@ public final class PartServices {
     }
 
     /** Waits until a node's part answers as wanted; returns that answer. */
-    static JsonNode await(NodeApi node, String path, Duration limit, Predicate<JsonNode> wanted) {
+    public static JsonNode await(
+            NodeApi node, String path, Duration limit, Predicate<JsonNode> wanted) {
         AtomicReference<String> last = new AtomicReference<>("");
         return Await.value(
                 path + " is answered as expected",

@@ -166,6 +166,7 @@ final class ProductStory {
                     visitor.register(url, token, PRODUCT, "2.0");
                     visitor.renew();
                     visitor.leave();
+                    tell.accept(count());
                 }
             }
         } catch (IOException | ProductRefusal e) {

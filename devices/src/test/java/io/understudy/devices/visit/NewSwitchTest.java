@@ -85,7 +85,9 @@ class NewSwitchTest {
             Files.writeString(
                     settings,
                     "node.name=alpha\ndevices.key-file=key\ndatabase.name=postgres\n"
-                            + "database.user=devices\ndatabase.addresses="
+                            + "database.user="
+                            + postgres.place().user()
+                            + "\ndatabase.addresses="
                             + postgres.place().addresses());
             Map<String, String> node =
                     Map.of("UNDERSTUDY_STATE_FILE", directory.resolve("state").toString());

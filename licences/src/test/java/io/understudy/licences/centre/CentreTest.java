@@ -233,6 +233,20 @@ class CentreTest {
         assertEquals(2, product.report(1).standing().reports());
     }
 
+    @Test
+    void withVirtualAddressesOfBothFamiliesOnlyAHostNameWillDo() throws Exception {
+        Files.writeString(
+                directory.resolve("site/run/state"),
+                "UNDERSTUDY_ACTIVE=alpha\nUNDERSTUDY_ADDRESSES="
+                        + VIRTUAL
+                        + ",::1\nUNDERSTUDY_OTHER_NODE=beta\n");
+        assertEquals(
+                "[\"BOTH_FAMILIES\"]",
+                site.ask("GET", "server", null).at("/name/findings").toString());
+        assertEquals("licences-name-unfit", site.refusal("PUT", "name?name=::1", null));
+        assertEquals("[]", site.ask("PUT", "name?name=localhost", null).get("findings").toString());
+    }
+
     private String licence(String node) throws Exception {
         String host = site.ask("POST", "host-file?node=" + node, null).get("text").asText();
         return centre.ask("POST", "pair-licences?product=NMS&ends=2999/1/2", host)
