@@ -37,6 +37,9 @@ public final class Admission {
 
     private static final long AGAIN_MILLIS = 300;
 
+    /** Rounds in which no member answers in time, before that is taken for their absence. */
+    private static final int ROUNDS = 3;
+
     private Admission() {}
 
     /** On the wire: whether the answer will be acted upon. */
@@ -90,21 +93,33 @@ public final class Admission {
     }
 
     /**
-     * Asks all other members; returns within about seven seconds, usually at once.
+     * Asks all other members; returns within about ten seconds, usually at once.
      *
      * @param node this member, of which nothing runs yet
      * @param version what it will run
      */
     public static Verdict ask(NodeConfiguration node, Secret secret, String version) {
         try (PeerClient client = new PeerClient(node, secret, version)) {
+            Verdict verdict = askUntilHeard(node, client);
             long begin = System.nanoTime();
-            Verdict verdict = ask(node, client, false);
             while (!verdict.takenBy().isEmpty() && System.nanoTime() - begin < PATIENCE.toNanos()) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(AGAIN_MILLIS));
                 verdict = ask(node, client, false);
             }
             // The last word is told to the members, too.
             return verdict.takenBy().isEmpty() ? verdict : ask(node, client, true);
+        }
+    }
+
+    /** A new process on a busy host may need more than the limit for its first handshakes. */
+    private static Verdict askUntilHeard(NodeConfiguration node, PeerClient client) {
+        for (int round = 1; ; round++) {
+            long begin = System.nanoTime();
+            Verdict verdict = ask(node, client, false);
+            boolean unheard = verdict.equals(new Verdict(List.of(), 0, Map.of(), List.of()));
+            if (!unheard || round == ROUNDS || System.nanoTime() - begin < LIMIT.toNanos()) {
+                return verdict;
+            }
         }
     }
 
