@@ -238,7 +238,9 @@ public final class Shape implements AutoCloseable {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path relative = directory.relativize(file);
                 String text = relative.toString();
-                if (text.endsWith(".log") || text.endsWith(".jsonl") || text.contains("/logs/")) {
+                // A lock goes with its process, and the failure to copy it would hide the test's.
+                boolean log = text.contains("/logs/") && !text.endsWith(".lck");
+                if (text.endsWith(".log") || text.endsWith(".jsonl") || log) {
                     Files.createDirectories(target.resolve(relative).getParent());
                     Files.copy(
                             file,

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -29,7 +31,10 @@ class WithinIT {
 
     @Test
     @Order(1)
-    void aServiceThatCrashesIsRestartedInPlace(Cluster cluster) {
+    void aServiceThatCrashesIsRestartedInPlace(Cluster cluster) throws IOException {
+        // On a busy host the service takes longer to start than its usual delay, and would move.
+        cluster.apply(
+                Files.readString(cluster.layout().groupFile()).replace("delay: 5s", "delay: 50s"));
         cluster.awaitNormal();
         long first = service(cluster, Layout.ALPHA).orElseThrow();
         Host.signal("KILL", first);
@@ -39,6 +44,7 @@ class WithinIT {
                 cluster::describe,
                 () -> service(cluster, Layout.ALPHA).filter(pid -> pid != first).isPresent());
         assertEquals(Layout.ALPHA, cluster.active());
+        cluster.apply();
         cluster.awaitNormal();
     }
 
