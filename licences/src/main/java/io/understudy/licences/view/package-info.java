@@ -1,4 +1,2 @@
-/**
- * What the console is told of licences, and what it asks for. A text that is not there is empty.
- */
+/** Accounts, registrations and activations as the console sees them; a missing text is empty. */
 package io.understudy.licences.view;

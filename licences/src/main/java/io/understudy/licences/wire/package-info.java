@@ -1,2 +1,2 @@
-/** What products and the licence server say to one another; openapi.yaml describes the same. */
+/** Registrations and reports on the wire; openapi.yaml describes the same. */
 package io.understudy.licences.wire;
