@@ -17,6 +17,7 @@
     <module>aaa</module>
     <module>devices</module>
     <module>licences</module>
+    <module>presence</module>
     <module>node</module>
     <module>ejb</module>
     <module>batch</module>
@@ -56,6 +57,8 @@
     <zstd.version>1.5.7-28</zstd.version>
     <conscrypt.version>2.9.0</conscrypt.version>
     <ldap.version>7.0.6</ldap.version>
+    <smack.version>4.4.8</smack.version>
+    <jxmpp.version>1.0.3</jxmpp.version>
     <!-- The one that Payara Micro carries: its class loader comes first. -->
     <jose.version>10.5</jose.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -116,6 +119,11 @@
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-licences</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-presence</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -194,6 +202,37 @@
         <groupId>org.conscrypt</groupId>
         <artifactId>conscrypt-openjdk-uber</artifactId>
         <version>${conscrypt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.igniterealtime.smack</groupId>
+        <artifactId>smack-tcp</artifactId>
+        <version>${smack.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.igniterealtime.smack</groupId>
+        <artifactId>smack-im</artifactId>
+        <version>${smack.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.igniterealtime.smack</groupId>
+        <artifactId>smack-java8</artifactId>
+        <version>${smack.version}</version>
+      </dependency>
+      <!-- Smack asks for these by ranges. -->
+      <dependency>
+        <groupId>org.jxmpp</groupId>
+        <artifactId>jxmpp-core</artifactId>
+        <version>${jxmpp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jxmpp</groupId>
+        <artifactId>jxmpp-jid</artifactId>
+        <version>${jxmpp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.minidns</groupId>
+        <artifactId>minidns-core</artifactId>
+        <version>1.0.5</version>
       </dependency>
       <dependency>
         <groupId>com.unboundid</groupId>

@@ -38,6 +38,10 @@
       <groupId>io.understudy</groupId>
       <artifactId>understudy-licences</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-presence</artifactId>
+    </dependency>
     <!-- The guard's netlink and packet sockets. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>

@@ -68,6 +68,29 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Clients that chat. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-presence</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.igniterealtime.smack</groupId>
+      <artifactId>smack-tcp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.igniterealtime.smack</groupId>
+      <artifactId>smack-im</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.igniterealtime.smack</groupId>
+      <artifactId>smack-java8</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The status page as a browser shows it. -->
     <dependency>
       <groupId>io.understudy</groupId>

@@ -65,6 +65,16 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-presence</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
       <scope>provided</scope>
@@ -104,6 +114,14 @@
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-licences</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- A real presence service. -->
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-presence</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

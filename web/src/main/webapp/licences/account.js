@@ -5,7 +5,7 @@ import { h } from "../page/dom.js";
 import { $, field, form, inPath, query, send } from "../page/form.js";
 import { may } from "../page/me.js";
 import { minute, number, t } from "../page/text.js";
-import { actions, button, card, choice, day, deeds, get, keep, mark, small, table } from "./shared.js";
+import { actions, button, card, choice, day, deeds, get, keep, mark, small, table } from "../page/listing.js";
 
 const ROLES = ["VIEWER", "OPERATOR", "ADMINISTRATOR"];
 

@@ -6,7 +6,7 @@ import { may } from "../page/me.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { number, t } from "../page/text.js";
 import { accountClicks, accountContents, readAccount, standing } from "./account.js";
-import { actions, button, card, choice, get, openLicencePage, small, table } from "./shared.js";
+import { actions, button, card, choice, get, openListing, small, table } from "../page/listing.js";
 
 const wanted = new URLSearchParams(location.search);
 const id = wanted.get("id")?.match(/^\d+$/)?.[0];
@@ -77,7 +77,7 @@ document.addEventListener("change", (event) => {
   }
 });
 
-const act = openLicencePage({
+const act = openListing({
   title: "licences.title", needs: "licences.read", model, read, contents, searched: () => { model.text = $("find").value; },
   clicks: {
     add, more: () => act(() => read(model.next)), export: (kind) => act(() => save(`licences/tables/${kind}`, `${kind}.csv`)),

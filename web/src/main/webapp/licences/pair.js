@@ -6,7 +6,7 @@ import { $, field, form, inPath, save, send } from "../page/form.js";
 import { may } from "../page/me.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { t } from "../page/text.js";
-import { actions, bring, button, card, choice, deeds, get, keep, mark, openLicencePage, small, table } from "./shared.js";
+import { actions, bring, button, card, choice, deeds, get, keep, mark, openListing, small, table } from "../page/listing.js";
 
 const model = { all: null, issues: false, silent: null, problem: null };
 
@@ -76,7 +76,7 @@ function rule(name) {
   () => send("POST", "licences/pair/classes", { name: $("ask-name").value, backs: [$("ask-backs").value], backsTwo: [$("ask-two").value] }));
 }
 
-const act = openLicencePage({
+const act = openListing({
   title: "licences.pair-title", needs: "licences.server", model, read, contents,
   clicks: {
     ask: (node) => asks(t("licences.ask-for"), "licences.ask-why", [field("ask-applicant", "licences.applicant", { maxlength: 160 })], "licences.save-file",

@@ -3,7 +3,7 @@
 import { h } from "../page/dom.js";
 import { $, form, query, send } from "../page/form.js";
 import { duration, minute, number, t } from "../page/text.js";
-import { actions, button, card, choice, get, mark, openLicencePage, small, table } from "./shared.js";
+import { actions, button, card, choice, get, mark, openListing, small, table } from "../page/listing.js";
 
 const wanted = new URLSearchParams(location.search);
 const model = {
@@ -58,7 +58,7 @@ function remove(identity) {
   });
 }
 
-const act = openLicencePage({
+const act = openListing({
   title: "licences.registrations", needs: "licences.read", model, read, contents, clicks: { remove, more: () => act(() => read(model.next)) },
   searched: () => Object.assign(model, { text: $("find").value, state: $("find-state").value }),
 });

@@ -8,7 +8,7 @@ import { ask, isSignedIn } from "../page/node.js";
 import { drawing } from "../page/pair.js";
 import { fact } from "../page/parts.js";
 import { minute, number, t } from "../page/text.js";
-import { actions, bring, button, card, deeds, get, keep, mark, openLicencePage, small, table } from "./shared.js";
+import { actions, bring, button, card, deeds, get, keep, mark, openListing, small, table } from "../page/listing.js";
 
 const model = { server: null, view: null, done: "", silent: null, problem: null };
 
@@ -130,7 +130,7 @@ function sure(title, why, now, path) {
   });
 }
 
-const act = openLicencePage({
+const act = openListing({
   title: "licences.server-title", needs: "licences.server", model, read,
   contents: () => model.server ? [pair(), name(), centre(), may("licences.change") && files(), (!model.server.centre || model.server.sites.length > 0) && sites()] : [],
   clicks: {

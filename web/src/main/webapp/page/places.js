@@ -15,6 +15,8 @@ export const PLACES = [
   { page: "licences/registrations", title: "licences.registrations", needs: "licences.read", part: "licences" },
   { page: "licences/server", title: "licences.server-title", needs: "licences.server", part: "licences" },
   { page: "licences/pair", title: "licences.pair-title", needs: "licences.server", part: "licences" },
+  { page: "presence/presence", title: "presence.title", needs: "presence.read", part: "presence" },
+  { page: "presence/chat-users", title: "presence.users", needs: "presence.users", part: "presence" },
   { page: "configuration", title: "configuration.title", needs: "configuration.read" },
   { page: "timers", title: "timers.title", needs: "cluster.read" },
   { page: "members", title: "members.title", needs: "cluster.read" },

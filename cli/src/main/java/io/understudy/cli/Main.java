@@ -31,6 +31,8 @@ import io.understudy.cli.node.StandInCommand;
 import io.understudy.cli.node.WitnessCommand;
 import io.understudy.cli.notice.NoticeCommands;
 import io.understudy.cli.people.PeopleCommands;
+import io.understudy.cli.presence.PresenceCommand;
+import io.understudy.cli.presence.UserCommands;
 import io.understudy.cli.radius.RadiusCommand;
 import io.understudy.cli.setup.InviteCommand;
 import io.understudy.cli.setup.JoinCommand;
@@ -107,6 +109,7 @@ public final class Main {
         line.addSubcommand(new RadiusCommand(console));
         line.addSubcommand(new DevicesCommand(console));
         line.addSubcommand(new LicencesCommand(console));
+        line.addSubcommand(new PresenceCommand(console));
         line.addSubcommand(new SetupCommand(console, System.in));
         line.addSubcommand(new InviteCommand(console));
         line.addSubcommand(new JoinCommand(console));
@@ -150,6 +153,7 @@ public final class Main {
         PeopleCommands.add(line, console);
         CertificateCommands.add(line, console);
         NoticeCommands.add(line, console);
+        UserCommands.addTo(line, console);
         line.addSubcommand(new CompletionCommand(console));
         line.addSubcommand(new ManualCommand(console));
     }

@@ -264,6 +264,11 @@ public final class NodeApi {
         return send("GET", "/api/v1/events", null, Duration.ofSeconds(3)).body();
     }
 
+    /** Returns the metrics as Prometheus reads them. */
+    public String metrics() throws IOException {
+        return send("GET", "/metrics", null, Duration.ofSeconds(10)).body();
+    }
+
     /** Asks as a load balancer does, without a token: does this node serve the instance? */
     public boolean active() throws IOException {
         HttpRequest request =

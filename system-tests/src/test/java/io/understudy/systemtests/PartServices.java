@@ -27,7 +27,8 @@ public final class PartServices {
     /**
      * Returns a group file with one service more.
      *
-     * @param part its command: {@code radius}, {@code devices} or {@code licences}
+     * @param part its command: {@code radius}, {@code devices}, {@code licences} or {@code
+     *     presence}
      */
     public static String with(String group, String part, Path settings) {
         List<String> command =

@@ -61,6 +61,9 @@ import io.understudy.web.people.ProviderResource;
 import io.understudy.web.people.SessionResource;
 import io.understudy.web.people.SourceResource;
 import io.understudy.web.people.TokenResource;
+import io.understudy.web.presence.PresencePart;
+import io.understudy.web.presence.PresenceResource;
+import io.understudy.web.presence.PresenceUserResource;
 import io.understudy.web.problem.ProblemMapper;
 import io.understudy.web.security.AccessFilter;
 import io.understudy.web.security.AccessGate;
@@ -200,6 +203,8 @@ final class RestServer implements AutoCloseable {
                         LicenceSheetResource.class,
                         PairLicenceResource.class,
                         RegistrationResource.class,
+                        PresenceResource.class,
+                        PresenceUserResource.class,
                         JsonBody.class,
                         BodyLimit.class,
                         ProblemMapper.class,
@@ -220,6 +225,7 @@ final class RestServer implements AutoCloseable {
                         bind(new RadiusPart(parts)).to(RadiusPart.class);
                         bind(new DevicePart(parts)).to(DevicePart.class);
                         bind(new LicencePart(parts)).to(LicencePart.class);
+                        bind(new PresencePart(parts)).to(PresencePart.class);
                         bind(gate(tokenFile)).to(AccessGate.class);
                     }
                 });

@@ -10,13 +10,14 @@ import java.util.Arrays;
  * A new password from whoever runs the command: typed twice without echo, or the first line of
  * standard input. Never an argument, which every user of the host could read.
  */
-final class TypedPassword {
+public final class TypedPassword {
 
     private static final int MOST_BYTES = 4096;
 
     private TypedPassword() {}
 
-    static String read(Console console) {
+    /** Returns the password. */
+    public static String read(Console console) {
         java.io.Console terminal = System.console();
         if (terminal == null) {
             return firstLine(console);

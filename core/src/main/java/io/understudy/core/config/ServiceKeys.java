@@ -139,6 +139,7 @@ final class ServiceKeys {
             case SYSTEMD -> need(section, "unit", Phrase.of("write-unit", "nginx.service"));
             case OCF -> need(section, "agent", Phrase.of("write-agent", "ocf:heartbeat:nginx"));
             case PROBE -> need(section, "probe", Phrase.of("write-probe", ProbeKeys.FORMS));
+            case USERS -> {}
         }
         if (service.kind() != PROBE && service.probe() instanceof Probe.Volume) {
             section.report("probe", Phrase.of("is-volume"), Phrase.of("write-probe-service"));
@@ -149,7 +150,7 @@ final class ServiceKeys {
         if (service.runs() == RunsOn.BOTH) {
             checkBoth(section, service);
         }
-        List<ServiceKind> started = List.of(PROCESS, SYSTEMD, OCF);
+        List<ServiceKind> started = List.of(PROCESS, SYSTEMD, OCF, ServiceKind.USERS);
         only(section, service.kind(), started, "restarts", "mode", "manualStop");
     }
 

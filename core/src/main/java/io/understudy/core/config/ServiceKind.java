@@ -9,7 +9,12 @@ public enum ServiceKind {
     /** A resource agent of the Open Cluster Framework, run as it is. */
     OCF,
     /** Nothing is started; only the probe is watched. */
-    PROBE;
+    PROBE,
+    /**
+     * The users who are homed at the instance; the presence server of the node that serves takes
+     * them.
+     */
+    USERS;
 
     /** Returns whether something is started for such a service. */
     public boolean isStarted() {

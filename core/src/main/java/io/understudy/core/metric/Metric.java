@@ -120,7 +120,19 @@ public enum Metric {
             "seconds",
             "how much the response time by that network varies",
             "peer",
-            "path");
+            "path"),
+    PRESENCE_READY(
+            "understudy_presence_ready", "0 or 1", "1: this node's presence server takes users"),
+    PRESENCE_SESSIONS(
+            "understudy_presence_sessions",
+            "sessions",
+            "the sessions of this node's presence server, by the counters of Cisco IM and Presence",
+            "counter"),
+    PRESENCE_USERS(
+            "understudy_presence_users",
+            "users",
+            "the users of a home who have an active session on this node",
+            "home");
 
     /** How a value may change. */
     public enum Kind {

@@ -50,7 +50,9 @@ final class Activation {
             t.tell(EventCode.FAILED_MODE, details);
             begun(t);
             t.add(new Effect.Nudge());
-            t.s.degraded = Optional.of(Reason.START_OF_CRITICAL_SERVICES_FAILED);
+            Reason otherwise = Reason.START_OF_CRITICAL_SERVICES_FAILED;
+            boolean users = outcome == StepOutcome.USERS_NOT_TAKEN;
+            t.s.degraded = Optional.of(users ? Deactivation.whyNotTaken(t, otherwise) : otherwise);
             t.s.mendDue = t.now.plus(t.timers().failedRetry());
             Fulfilment.failsHere(t);
         } else {

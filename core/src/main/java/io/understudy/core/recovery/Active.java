@@ -97,7 +97,7 @@ final class Active {
             Reason why = t.s.degraded.orElseThrow();
             boolean atBackup = t.self().equals(t.settings.backup());
             Reason reason =
-                    !atBackup
+                    !atBackup || why == Reason.TAKE_OVER_USERS_FAILED
                             ? why
                             : why == Reason.DATABASE_FAILURE
                                     ? Reason.AUTO_RECOVERY_DATABASE_FAILURE

@@ -58,7 +58,10 @@ final class Deactivation {
     static void giveUp(Turn t, boolean nothingAcknowledged) {
         t.s.phase = Phase.DEACTIVATING;
         t.s.stage = Stage.SETTLE;
-        t.s.move = Optional.of(new Situation.Move(t.peer(), whyNotTaken(t), false, true));
+        t.s.move =
+                Optional.of(
+                        new Situation.Move(
+                                t.peer(), whyNotTaken(t, Reason.DATABASE_FAILURE), false, true));
         if (!nothingAcknowledged) {
             t.s.inSyncBefore = Set.of(t.self());
         }
@@ -67,12 +70,12 @@ final class Deactivation {
     }
 
     /** What failed is taking over, taking back, or plainly starting. */
-    private static Reason whyNotTaken(Turn t) {
+    static Reason whyNotTaken(Turn t, Reason starting) {
         if (t.self().equals(t.settings.backup())) {
             return Reason.TAKE_OVER_USERS_FAILED;
         }
         boolean back = t.s.ledger.filter(e -> BACK.contains(e.reason())).isPresent();
-        return back ? Reason.TAKE_BACK_USERS_FAILED : Reason.DATABASE_FAILURE;
+        return back ? Reason.TAKE_BACK_USERS_FAILED : starting;
     }
 
     static void duties(Turn t) {

@@ -6,6 +6,11 @@ public enum StepOutcome {
     DONE,
     /** Failed, and certainly without effect: in particular no write was ever acknowledged. */
     FAILED,
+    /**
+     * Failed because the presence server did not take the instance's users; only of a start of
+     * services.
+     */
+    USERS_NOT_TAKEN,
     /** Timed out or broke off: neither done nor undone. */
     UNKNOWN
 }

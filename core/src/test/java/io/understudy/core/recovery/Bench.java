@@ -65,6 +65,7 @@ final class Bench {
     ServiceCondition dataVolume = ServiceCondition.RUNNING;
     ServiceCondition service = ServiceCondition.STOPPED;
     final Set<Step> failing = EnumSet.noneOf(Step.class);
+    StepOutcome failure = StepOutcome.FAILED;
 
     /** A step that does not end before {@link #endSlowStep}. */
     Optional<Step> slow = Optional.empty();
@@ -256,7 +257,7 @@ final class Bench {
         post(
                 new Event.StepEnded(
                         e.ticket(),
-                        fails ? StepOutcome.FAILED : StepOutcome.DONE,
+                        fails ? failure : StepOutcome.DONE,
                         fails ? Optional.of("broken by the test") : Optional.empty()));
     }
 

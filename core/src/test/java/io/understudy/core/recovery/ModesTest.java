@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.ledger.Reason;
+import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.time.Moment;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Fallback, automatic recovery, failed mode, graceful stops: each mode of the reference. */
@@ -303,6 +305,22 @@ class ModesTest {
         b.advance(Duration.ofSeconds(8));
         assertEquals(Phase.ACTIVE, b.situation.phase());
         assertEquals(Reason.PEER_DOWN_DURING_INITIALIZATION, b.turn().reason());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "beta, ON_ADMIN_REQUEST, TAKE_OVER_USERS_FAILED",
+        "alpha, AUTOMATIC_FALLBACK, TAKE_BACK_USERS_FAILED",
+        "alpha, INITIALIZATION, START_OF_CRITICAL_SERVICES_FAILED"
+    })
+    void users_who_are_not_taken_name_the_direction(String node, Reason turn, Reason expected) {
+        Bench b = new Bench(NodeName.of(node), Timers.FAST, true, false);
+        b.ledger = Optional.of(Bench.entry(NodeName.of(node), turn, Set.of()));
+        b.failing.add(Step.SERVICES_START);
+        b.failure = StepOutcome.USERS_NOT_TAKEN;
+        b.start();
+        b.advance(Duration.ofSeconds(5));
+        assertEquals(Optional.of(expected), b.situation.degraded());
     }
 
     @Test

@@ -1,11 +1,13 @@
 package io.understudy.node.instance;
 
 import io.understudy.core.config.DatabaseConfiguration;
+import io.understudy.core.config.GroupConfiguration;
 import io.understudy.core.config.Hook;
 import io.understudy.core.config.InstanceConfiguration;
 import io.understudy.core.config.NodeConfiguration.Member;
 import io.understudy.core.config.RunsOn;
 import io.understudy.core.config.ServiceConfiguration;
+import io.understudy.core.config.ServiceKind;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
@@ -34,7 +36,6 @@ import io.understudy.node.database.StopResult;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
-import io.understudy.node.service.StateFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class InstanceParts implements AutoCloseable {
     private final Map<String, DatabaseEngine> engines = new LinkedHashMap<>();
     private final ServiceRunner services;
     private final ServiceRunner onBoth;
-    private final StateFile state;
+    private final ServiceBodies bodies;
     private volatile VolumeWatch volumes;
     private final StandbyCopies copies;
     private final VirtualAddresses addresses;
@@ -93,8 +94,8 @@ public final class InstanceParts implements AutoCloseable {
         for (DatabaseConfiguration database : configured.databases()) {
             engines.put(database.name(), made.engine(this, database));
         }
-        ServiceBodies bodies = made.bodies(configured.name(), engines.values());
-        this.state = bodies.state();
+        this.bodies = made.bodies(configured.name(), engines.values());
+
         this.services = made.services(configured.running(RunsOn.ACTIVE), settings, bodies, changes);
         this.onBoth = made.services(configured.running(RunsOn.BOTH), settings, bodies, changes);
         this.volumes = made.volumes(configured, settings.timers());
@@ -107,6 +108,11 @@ public final class InstanceParts implements AutoCloseable {
     /** Returns the instance as configured last; {@link #waiting} tells what runs as before. */
     public InstanceConfiguration instance() {
         return configured;
+    }
+
+    /** Names the instance's group; before {@link #begin}, and at each change. */
+    public void belongTo(GroupConfiguration group) {
+        bodies.belongTo(group);
     }
 
     /** Starts what runs on both nodes, whoever serves; it goes on until {@link #close}. */
@@ -128,6 +134,10 @@ public final class InstanceParts implements AutoCloseable {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("UNDERSTUDY_ACTIVE", active.map(NodeName::value).orElse(""));
         lines.put("UNDERSTUDY_OTHER_NODE", partner.map(one -> one.name().value()).orElse(""));
+        lines.put("UNDERSTUDY_OTHER_ADDRESS", partner.map(Member::address).orElse(""));
+        lines.put(
+                "UNDERSTUDY_OWN_ADDRESS",
+                made.member(settings.self()).map(Member::address).orElse(""));
         lines.put(
                 "UNDERSTUDY_ADDRESSES",
                 configured.virtualAddresses().stream()
@@ -141,7 +151,7 @@ public final class InstanceParts implements AutoCloseable {
             lines.put(prefix + "_OWN", place(own.host(), own.port()));
             lines.put(prefix + "_WRITABLE", server.isEmpty() ? "" : place(server, own.port()));
         }
-        state.tell(lines);
+        bodies.state().tell(lines);
     }
 
     private static String place(String host, int port) {
@@ -209,7 +219,19 @@ public final class InstanceParts implements AutoCloseable {
 
     /** Carries out a step; returns what came of it, with the reason where it did not succeed. */
     public Event.StepEnded carryOut(Effect.Execute step) throws Exception {
-        StepOutcome outcome = outcome(step);
+        StepOutcome outcome;
+        try {
+            outcome = outcome(step);
+        } catch (ExecutionException e) {
+            if (!usersNotTaken(step)) {
+                throw e;
+            }
+            return new Event.StepEnded(
+                    step.ticket(), StepOutcome.USERS_NOT_TAKEN, Optional.of(StepProblem.of(e)));
+        }
+        if (outcome != StepOutcome.DONE && usersNotTaken(step)) {
+            outcome = StepOutcome.USERS_NOT_TAKEN;
+        }
         Optional<String> why =
                 outcome == StepOutcome.DONE
                         ? Optional.empty()
@@ -325,6 +347,25 @@ public final class InstanceParts implements AutoCloseable {
             hooks.begin(instance(), Hook.Moment.AFTER_START, epoch);
         }
         return outcome;
+    }
+
+    /** A service that was never started waited for another one, which is the cause then. */
+    private boolean usersNotTaken(Effect.Execute step) {
+        return step.step() == Step.SERVICES_START
+                && services.facts().stream()
+                        .filter(
+                                one ->
+                                        one.condition() != ServiceCondition.RUNNING
+                                                && one.condition() != ServiceCondition.STOPPED)
+                        .anyMatch(
+                                one ->
+                                        configured.services().stream()
+                                                .anyMatch(
+                                                        s ->
+                                                                s.name().equals(one.name())
+                                                                        && s.kind()
+                                                                                == ServiceKind
+                                                                                        .USERS));
     }
 
     private StepOutcome stopServices(Epoch epoch) throws Exception {

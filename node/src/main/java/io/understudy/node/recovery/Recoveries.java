@@ -141,7 +141,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
             for (InstanceConfiguration instance : group.instances()) {
                 if (instance.concerns(self)) {
                     wanted.add(instance.name());
-                    place(Instances.settings(self, group, instance), instance);
+                    place(Instances.settings(self, group, instance), group, instance);
                 }
             }
         }
@@ -153,7 +153,8 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         }
     }
 
-    private void place(Settings settings, InstanceConfiguration instance) {
+    private void place(
+            Settings settings, GroupConfiguration group, InstanceConfiguration instance) {
         InstanceName name = instance.name();
         if (stopping.contains(name)) {
             // Wanted again before it was down: it is made anew when it is.
@@ -161,6 +162,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         }
         InstanceLoop present = loops.get(name);
         if (present != null) {
+            present.parts().belongTo(group);
             change(present, settings, instance);
             return;
         }
@@ -176,6 +178,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                             },
                             (database, result) ->
                                     around.happenings().copied(name, database, result));
+            parts.belongTo(group);
             InstanceLoop loop = new InstanceLoop(settings, parts, around, this);
             loops.put(name, loop);
             around.maintenance().bind(name, loop);

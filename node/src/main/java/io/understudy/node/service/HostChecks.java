@@ -67,7 +67,7 @@ public record HostChecks(Children children, Path data) {
                 new ServiceCommands(instance.name(), instance.home(), data, children, List::of);
         commands.requirePrograms(service);
         return switch (service.kind()) {
-            case PROCESS, PROBE -> List.of();
+            case PROCESS, PROBE, USERS -> List.of();
             case SYSTEMD -> {
                 Systemctl systemctl = new Systemctl(children, data);
                 systemctl.requireRunning(LIMIT);

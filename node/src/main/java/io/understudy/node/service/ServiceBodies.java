@@ -1,5 +1,6 @@
 package io.understudy.node.service;
 
+import io.understudy.core.config.GroupConfiguration;
 import io.understudy.core.config.ServiceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
@@ -23,6 +24,7 @@ public final class ServiceBodies {
     private final ServiceCommands commands;
     private final Systemctl systemctl;
     private final JdbcProber jdbc;
+    private final PresenceCalls presence;
 
     /**
      * Starts nothing.
@@ -55,6 +57,15 @@ public final class ServiceBodies {
         this.commands = new ServiceCommands(instance, node, data, children, databases);
         this.systemctl = systemctl;
         this.jdbc = jdbc;
+        this.presence = new PresenceCalls(data);
+    }
+
+    /**
+     * Names the group whose homes the presence server is told; before the first start, and at each
+     * change.
+     */
+    public void belongTo(GroupConfiguration group) {
+        presence.belongTo(group, instance);
     }
 
     /** Returns the file that tells services on both nodes who serves. */
@@ -82,6 +93,7 @@ public final class ServiceBodies {
                             OcfAgent.of(service.runBy().orElseThrow()),
                             group(service));
             case PROBE -> new WatchedBody();
+            case USERS -> new UsersBody(instance, service.interval(), presence);
         };
     }
 

@@ -26,6 +26,7 @@ public enum FieldFault {
     NO_NAME("write up to 32 letters, digits, dots and dashes"),
     NO_SAFE_SECRET(
             "write up to 64 letters, digits and signs, without blanks, quotes, ; ? \\ and |"),
+    NO_USER_NAME("write up to 64 letters, digits and . _ - +, without blanks"),
     NO_ADDRESSES("write one to four addresses");
 
     private final String words;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
@@ -51,7 +52,31 @@ public final class ToldState {
 
     /** Returns whether the instance has one node only. */
     public boolean standsAlone() {
-        return state().getProperty("UNDERSTUDY_OTHER_NODE", "").isEmpty();
+        return otherNode().isEmpty();
+    }
+
+    /** Returns the pair's other node; empty where the instance stands alone. */
+    public Optional<String> otherNode() {
+        return told("UNDERSTUDY_OTHER_NODE");
+    }
+
+    /** Returns this node's address among the members; empty before the node's first word. */
+    public Optional<String> ownAddress() {
+        return told("UNDERSTUDY_OWN_ADDRESS");
+    }
+
+    /** Returns the other node's address among the members. */
+    public Optional<String> otherAddress() {
+        return told("UNDERSTUDY_OTHER_ADDRESS");
+    }
+
+    /** Returns {@code HOST:PORT} of the copy that takes changes; empty while nobody serves. */
+    public Optional<String> writable() {
+        return told("UNDERSTUDY_DATABASE_1_WRITABLE");
+    }
+
+    private Optional<String> told(String name) {
+        return Optional.of(state().getProperty(name, "")).filter(value -> !value.isEmpty());
     }
 
     /** Returns the instance's virtual addresses. */

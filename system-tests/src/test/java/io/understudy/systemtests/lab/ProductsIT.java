@@ -67,7 +67,15 @@ class ProductsIT {
 
     @Test
     void aReportAtTheVirtualAddressIsCountedOnceThoughTheHostLosesItsPower(Lab lab)
-            throws Exception {
+            throws IOException {
+        lab.asClient(
+                () -> {
+                    reportThroughALossOfPower(lab);
+                    return null;
+                });
+    }
+
+    private void reportThroughALossOfPower(Lab lab) throws Exception {
         Cluster cluster = lab.cluster();
         String active = cluster.active();
         cluster.awaitWhole(active);

@@ -11,7 +11,7 @@ import io.understudy.licences.view.RegistrationTokenOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
-import io.understudy.web.problem.Malformed;
+import io.understudy.web.part.PartPath;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -43,9 +43,6 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 @Produces(MediaType.APPLICATION_JSON)
 public class LicenceAccountResource {
 
-    private static final int MOST = 500;
-    private static final int USUAL = 50;
-
     @Inject private LicencePart part;
     @Context private SecurityContext caller;
     @Context private HttpServletRequest request;
@@ -76,13 +73,16 @@ public class LicenceAccountResource {
         return part.ask(
                 "GET",
                 LicencePart.by(
-                        caller, "accounts", "text", text, "after", after, "limit", limit(limit)),
+                        caller,
+                        "accounts",
+                        "text",
+                        text,
+                        "after",
+                        after,
+                        "limit",
+                        PartPath.limit(limit)),
                 null,
                 LicenceAccounts.class);
-    }
-
-    static long limit(String given) throws RefusedException {
-        return Malformed.number("limit", given, 1, MOST, USUAL);
     }
 
     /** Returns one account. */

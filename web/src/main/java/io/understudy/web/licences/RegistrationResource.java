@@ -64,7 +64,7 @@ public class RegistrationResource {
                         "after",
                         after,
                         "limit",
-                        LicenceAccountResource.limit(limit)),
+                        PartPath.limit(limit)),
                 null,
                 ListedRegistrations.class);
     }

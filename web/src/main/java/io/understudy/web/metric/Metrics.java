@@ -4,6 +4,7 @@ import io.understudy.core.metric.Metric;
 import io.understudy.core.metric.Sample;
 import io.understudy.node.face.Node;
 import io.understudy.web.node.NodeSource;
+import io.understudy.web.presence.PresencePart;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.metrics.Counter;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.MetricID;
@@ -46,6 +48,7 @@ public class Metrics {
     private MetricRegistry registry;
 
     @Inject private NodeSource source;
+    @Inject private PresencePart presence;
     @Resource private ManagedScheduledExecutorService executor;
 
     private final Map<MetricID, Value> values = new HashMap<>();
@@ -101,7 +104,7 @@ public class Metrics {
                     source.ifPresent()
                             .map(Node::samples)
                             .orElseGet(() -> List.of(Sample.of(Metric.NODE_UP, false)));
-            take(samples);
+            take(Stream.concat(samples.stream(), presence.samples().stream()).toList());
             some = !values.isEmpty();
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "nothing could be measured", e);

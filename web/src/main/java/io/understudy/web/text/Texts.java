@@ -35,7 +35,8 @@ public final class Texts {
                     "/io/understudy/web/part/texts",
                     "/io/understudy/web/aaa/texts",
                     "/io/understudy/web/devices/texts",
-                    "/io/understudy/web/licences/texts");
+                    "/io/understudy/web/licences/texts",
+                    "/io/understudy/web/presence/texts");
 
     private static final Map<String, Map<String, String>> ALL = loadAll();
 

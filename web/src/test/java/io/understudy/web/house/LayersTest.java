@@ -222,6 +222,7 @@ class LayersTest {
                             resideInAPackage("io.understudy.aaa..")
                                     .or(resideInAPackage("io.understudy.devices.."))
                                     .or(resideInAPackage("io.understudy.licences.."))
+                                    .or(resideInAPackage("io.understudy.presence.."))
                                     .or(resideInAPackage("io.understudy.part.."))
                                     .and(
                                             DescribedPredicate.not(
@@ -238,7 +239,8 @@ class LayersTest {
                             "io.understudy.part..",
                             "io.understudy.aaa..",
                             "io.understudy.devices..",
-                            "io.understudy.licences..")
+                            "io.understudy.licences..",
+                            "io.understudy.presence..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(

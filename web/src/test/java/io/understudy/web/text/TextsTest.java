@@ -46,7 +46,7 @@ class TextsTest {
                             + "|copies|members|contact|cluster|events|hold|action|confirm|why-not"
                             + "|operation|time|who|people|audit|configuration|overview|act|cost"
                             + "|moves|moving|pair|generations|schedule|timers"
-                            + "|pairing|certificates|notices|about|sheet|aaa|devices|licences)\\.(?!html\"|csv\")[\\w-]+)\"");
+                            + "|pairing|certificates|notices|about|sheet|aaa|devices|licences|presence)\\.(?!html\"|csv\")[\\w-]+)\"");
 
     /**
      * Names that {@link io.understudy.core.view.CopiesView} and its runs are documented to have.

@@ -1,12 +1,12 @@
-// Pages of licences have this in common: their frame, buttons, tables, and files that people carry.
+// Pages that list what a part has: their frame, buttons, tables, and files that people carry.
 
-import { h } from "../page/dom.js";
-import { $, query } from "../page/form.js";
-import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
-import { may } from "../page/me.js";
-import { ask } from "../page/node.js";
-import { cell, head, sign } from "../page/parts.js";
-import { t } from "../page/text.js";
+import { h } from "./dom.js";
+import { $, query } from "./form.js";
+import { complaints, openPage, readUntilAnswered, refused } from "./frame.js";
+import { may } from "./me.js";
+import { ask } from "./node.js";
+import { cell, head, sign } from "./parts.js";
+import { t } from "./text.js";
 
 export const get = (path, values = {}) => ask(query(path, values), {}, 20000);
 
@@ -54,7 +54,7 @@ export function bring(path, values, file) {
 }
 
 // Opens a page. `clicks` says what each button does; returns what does something, reads anew, and shows what came of it.
-export function openLicencePage({ title, needs, model, read, contents, clicks, searched }) {
+export function openListing({ title, needs, model, read, contents, clicks, searched }) {
   const draw = () => {
     $("name").textContent = t(title);
     document.title = `${t(title)} – Understudy`;
@@ -81,5 +81,5 @@ export function openLicencePage({ title, needs, model, read, contents, clicks, s
     }
   });
   openPage({ entered: () => readUntilAnswered({ model, read, draw }), left: () => {}, draw });
-  return act;
+  return Object.assign(act, { draw });
 }

@@ -1,0 +1,92 @@
+package io.understudy.presence.server;
+
+import io.understudy.part.store.WritableCopy;
+import io.understudy.part.told.ToldState;
+import io.understudy.presence.home.GroupHomes;
+import io.understudy.presence.home.HomeBook;
+import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.settings.PresenceSettings;
+import io.understudy.presence.store.PresenceTables;
+import io.understudy.presence.store.ServerBook;
+import java.io.Closeable;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The presence service's talk with the database: it writes homes and its report, and reads wishes.
+ */
+final class BookRounds implements Closeable {
+
+    private static final System.Logger LOG = System.getLogger(BookRounds.class.getName());
+
+    private final PresenceSettings settings;
+    private final ToldState told;
+    private final ServedHomes served;
+    private final ServerKeeper keeper;
+    private final WritableCopy copy;
+    private Connection connection;
+    private Optional<GroupHomes> adopted = Optional.empty();
+    private String said = "";
+
+    BookRounds(PresenceSettings settings, ToldState told, ServedHomes served, ServerKeeper keeper) {
+        this.settings = settings;
+        this.told = told;
+        this.served = served;
+        this.keeper = keeper;
+        copy = new WritableCopy(() -> told.place(settings.database()), PresenceTables.SCHEMA);
+    }
+
+    /** A round that fails says so once, and is tried again. */
+    void round() {
+        if (told.writable().isEmpty()) {
+            return;
+        }
+        try {
+            if (!copy.isConnected()) {
+                connection = copy.connect();
+                PresenceTables.addEjabberd(connection, settings.tablesFile());
+            }
+            talk();
+            said = "";
+        } catch (SQLException | IOException e) {
+            copy.close();
+            String why = e.toString().lines().findFirst().orElse("");
+            if (!why.equals(said)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "the database is not told how this server is: {0}; it is tried again",
+                        why);
+            }
+            said = why;
+        }
+    }
+
+    private void talk() throws SQLException {
+        Optional<GroupHomes> group = served.group();
+        if (group.isPresent() && !group.equals(adopted)) {
+            HomeBook.adopt(connection, group.get());
+            connection.commit();
+        }
+        adopted = group;
+        // Read before the report, which is then at least as new.
+        ServerKeeper.Upgraded upgraded = keeper.upgraded();
+        ServerBook.upgraded(connection, settings.node(), upgraded.number(), upgraded.trouble());
+        ServerBook.Wishes wishes =
+                ServerBook.report(connection, settings.node(), keeper.standing().report());
+        if (told.isActive(settings.node())) {
+            ServerBook.keepOnly(connection, List.of(settings.node(), told.otherNode().orElse("")));
+            PresenceTables.tidy(connection);
+        }
+        Booked booked = new Booked(HomeBook.group(connection), wishes);
+        connection.commit();
+        keeper.hear(booked);
+    }
+
+    @Override
+    public void close() {
+        copy.close();
+    }
+}

@@ -1,0 +1,62 @@
+package io.understudy.presence.server;
+
+import io.understudy.part.rest.Inquiry;
+import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.rest.PartRoutes;
+import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.view.ServerReport;
+import java.util.Map;
+import java.util.Optional;
+
+/** The node's one question: it says what it does with a home, and hears whether that is done. */
+final class NodeRoutes implements PartRoutes {
+
+    private final ServedHomes served;
+    private final ServerKeeper keeper;
+    private final Map<String, String> homeAddresses;
+
+    /**
+     * The answer to a node.
+     *
+     * @param done whether the home's users are taken, or have all been sent ahead
+     * @param trouble why the server is broken; else empty
+     */
+    record HomeAnswer(boolean done, String trouble) {}
+
+    NodeRoutes(ServedHomes served, ServerKeeper keeper, Map<String, String> homeAddresses) {
+        this.served = served;
+        this.keeper = keeper;
+        this.homeAddresses = homeAddresses;
+    }
+
+    @Override
+    public Optional<Route> route(String method, String word) {
+        return method.equals("PUT") && word.equals("homes")
+                ? Optional.of(this::claim)
+                : Optional.empty();
+    }
+
+    private HomeAnswer claim(Inquiry inquiry) throws PartRefusal {
+        ServedHomes.HomeClaim said = inquiry.as(ServedHomes.HomeClaim.class);
+        String home = inquiry.name();
+        if (served.hear(
+                home,
+                new ServedHomes.HomeClaim(
+                        said.sequence(),
+                        said.stage(),
+                        said.millis(),
+                        said.group().with(homeAddresses)))) {
+            keeper.hurry();
+        }
+        ServerStanding standing = keeper.standing();
+        boolean ready = standing.report().state() == ServerReport.State.READY;
+        boolean here = standing.report().serves().contains(home);
+        boolean done =
+                switch (said.stage()) {
+                    case SERVES -> ready && here;
+                    case LEAVES -> !ready || standing.emptied().contains(home);
+                    case LEFT -> !ready || !here;
+                };
+        return new HomeAnswer(done, standing.report().trouble());
+    }
+}

@@ -1,0 +1,79 @@
+package io.understudy.presence.server;
+
+import io.understudy.part.rest.PartServer;
+import io.understudy.part.round.RepeatedWork;
+import io.understudy.part.store.Connections;
+import io.understudy.part.told.ToldState;
+import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.settings.PresenceSettings;
+import io.understudy.presence.user.UserBook;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.LongSupplier;
+
+/**
+ * The presence service. It runs on both nodes and keeps ejabberd running there, so that at a
+ * failover no process starts: the other server only gets the address, and the users with it.
+ */
+public final class PresenceService implements Closeable {
+
+    /** By this file the console of the node finds this service. */
+    private static final String FOR_CONSOLE = "part-presence";
+
+    /** The node has threads of its own here: an import must not look like a server that hangs. */
+    private static final String FOR_NODE = "presence-homes";
+
+    private static final Duration KEEP_EVERY = Duration.ofMillis(50);
+    private static final Duration BOOK_EVERY = Duration.ofMillis(500);
+
+    private final Deque<Closeable> open = new ArrayDeque<>();
+
+    /**
+     * Starts, also while no database answers.
+     *
+     * @throws IOException if it cannot tell its node where it is
+     */
+    public PresenceService(PresenceSettings settings, LongSupplier nanos, SecureRandom random)
+            throws IOException {
+        ToldState told = new ToldState(settings.stateFile());
+        ServedHomes served = new ServedHomes(nanos);
+        ServerKeeper keeper = new ServerKeeper(settings, told, served, nanos);
+        BookRounds rounds = new BookRounds(settings, told, served, keeper);
+        Connections connections = new Connections(() -> told.place(settings.database()));
+        UserBook users =
+                new UserBook(
+                        connections, settings.domain(), settings.directory().isPresent(), random);
+        Files.createDirectories(settings.stateFile().getParent());
+        try {
+            open.push(keeper);
+            open.push(rounds);
+            open.push(RepeatedWork.every(KEEP_EVERY, "presence-keeper", keeper::round));
+            open.push(RepeatedWork.every(BOOK_EVERY, "presence-book", rounds::round));
+            open.push(
+                    new PartServer(
+                            settings.stateFile().resolveSibling(FOR_NODE),
+                            "presence-node",
+                            new NodeRoutes(served, keeper, settings.homeAddresses())));
+            open.push(
+                    new PartServer(
+                            settings.stateFile().resolveSibling(FOR_CONSOLE),
+                            "presence-console",
+                            new ConsoleRoutes(settings, connections, users, keeper)));
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!open.isEmpty()) {
+            open.pop().close();
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.understudy.presence.server;
+
+import io.understudy.part.told.ToldState;
+import io.understudy.presence.ejabberd.DatabasePlace;
+import io.understudy.presence.ejabberd.Ejabberd;
+import io.understudy.presence.ejabberd.EjabberdFiles;
+import io.understudy.presence.ejabberd.HostCommand;
+import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.settings.PresenceSettings;
+import io.understudy.presence.view.ServerReport;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+
+/** The keeper starts ejabberd, starts it again when it has ended or hangs, and upgrades it. */
+final class ServerKeeper implements Closeable {
+
+    private static final System.Logger LOG = System.getLogger(ServerKeeper.class.getName());
+    private static final Duration AFTER_FAILED_START = Duration.ofSeconds(3);
+    private static final Duration UPGRADE_LIMIT = Duration.ofMinutes(30);
+    private static final Duration HURRY_LIMIT = Duration.ofMillis(500);
+
+    private final PresenceSettings settings;
+    private final ToldState told;
+    private final ServedHomes served;
+    private final LongSupplier nanos;
+    private final ReentrantLock ordering = new ReentrantLock();
+    private volatile Optional<Ejabberd> server = Optional.empty();
+    private volatile Optional<Booked> booked = Optional.empty();
+    private volatile ServerStanding standing =
+            ServerStanding.down(ServerReport.State.STARTING, "", List.of());
+    private volatile Upgraded upgraded = new Upgraded(0, "");
+    private ServerOrders orders;
+    private long nextStart;
+
+    /**
+     * An upgrade that has ended.
+     *
+     * @param trouble empty if it went well
+     */
+    record Upgraded(long number, String trouble) {}
+
+    ServerKeeper(
+            PresenceSettings settings, ToldState told, ServedHomes served, LongSupplier nanos) {
+        this.settings = settings;
+        this.told = told;
+        this.served = served;
+        this.nanos = nanos;
+        nextStart = nanos.getAsLong();
+    }
+
+    ServerStanding standing() {
+        return standing;
+    }
+
+    Upgraded upgraded() {
+        return upgraded;
+    }
+
+    void hear(Booked word) {
+        booked = Optional.of(word);
+    }
+
+    /** Does what is due. It is always called by the same thread, with which ejabberd ends. */
+    void round() {
+        ordering.lock();
+        try {
+            long upgrade = booked.map(one -> one.wishes().upgrade()).orElse(0L);
+            if (upgrade > upgraded.number() && served.served().isEmpty()) {
+                upgraded = new Upgraded(upgrade, upgrade());
+            } else if (server.isEmpty()
+                    && told.ownAddress().isPresent()
+                    && nanos.getAsLong() - nextStart >= 0) {
+                start();
+            }
+            order();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            ordering.unlock();
+        }
+    }
+
+    /** Passes a word of the node on at once, unless the keeper is busy. */
+    void hurry() {
+        try {
+            if (server.isPresent()
+                    && ordering.tryLock(HURRY_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                try {
+                    order();
+                } finally {
+                    ordering.unlock();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void order() throws InterruptedException {
+        if (server.isPresent()) {
+            try {
+                standing = orders.give(booked);
+            } catch (IOException e) {
+                broken(e);
+            }
+        }
+    }
+
+    private void start() throws InterruptedException {
+        try {
+            DatabasePlace database =
+                    DatabasePlace.of(told.writable().orElse(settings.database().addresses()));
+            Ejabberd started =
+                    new Ejabberd(
+                            new EjabberdFiles(settings)
+                                    .prepare(told.ownAddress().orElseThrow(), database));
+            orders = new ServerOrders(started, settings, told, served, nanos);
+            server = Optional.of(started);
+            LOG.log(System.Logger.Level.INFO, "ejabberd {0} takes users", started.version());
+        } catch (IOException e) {
+            nextStart = nanos.getAsLong() + AFTER_FAILED_START.toNanos();
+            broken(e);
+        }
+    }
+
+    private void broken(IOException cause) {
+        close();
+        String why =
+                cause instanceof FileSystemException file
+                        ? file.getFile()
+                                + " cannot be used ("
+                                + cause.getClass().getSimpleName()
+                                + ")"
+                        : cause.getMessage();
+        if (!why.equals(standing.report().trouble())) {
+            LOG.log(System.Logger.Level.WARNING, "{0}; it is started again", why);
+        }
+        standing = ServerStanding.down(ServerReport.State.BROKEN, why, served.served());
+    }
+
+    /**
+     * Returns what went wrong; empty if nothing did. After a command that failed, what is there is
+     * started.
+     */
+    private String upgrade() throws InterruptedException {
+        standing = ServerStanding.down(ServerReport.State.UPGRADING, "", List.of());
+        close();
+        String trouble = "";
+        try {
+            if (settings.upgradeCommand().isPresent()) {
+                HostCommand.run(
+                        "the upgrade command",
+                        new ProcessBuilder("/bin/sh", "-c", settings.upgradeCommand().get()),
+                        UPGRADE_LIMIT);
+            }
+        } catch (IOException e) {
+            trouble = e.getMessage();
+        }
+        start();
+        order();
+        return trouble.isEmpty() ? standing.report().trouble() : trouble;
+    }
+
+    @Override
+    public void close() {
+        server.ifPresent(Ejabberd::close);
+        server = Optional.empty();
+    }
+}

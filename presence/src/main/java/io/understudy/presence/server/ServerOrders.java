@@ -1,0 +1,209 @@
+package io.understudy.presence.server;
+
+import io.understudy.part.told.ToldState;
+import io.understudy.presence.ejabberd.DatabasePlace;
+import io.understudy.presence.ejabberd.Ejabberd;
+import io.understudy.presence.ejabberd.EjabberdFiles;
+import io.understudy.presence.home.GroupHomes;
+import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.home.Waves;
+import io.understudy.presence.settings.PresenceSettings;
+import io.understudy.presence.view.ServerReport;
+import io.understudy.presence.view.SessionCount;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The orders that one run of ejabberd is given: where things are, and which sessions are to go. For
+ * one thread at a time.
+ */
+final class ServerOrders {
+
+    private static final Duration TELL_EVERY = Duration.ofMillis(500);
+
+    private final Ejabberd server;
+    private final PresenceSettings settings;
+    private final ToldState told;
+    private final ServedHomes served;
+    private final LongSupplier nanos;
+    private Map<String, Object> said = Map.of();
+    private long saidAt;
+    private long waveAt;
+    private Heard heard = new Heard(false, List.of());
+    private SessionCount sessions = SessionCount.NONE;
+    private int going;
+    private Set<String> sentAhead = Set.of();
+    private Optional<List<String>> drainedWhile = Optional.empty();
+    private OptionalLong sentHome = OptionalLong.empty();
+
+    /**
+     * The server's answer to where things are.
+     *
+     * @param deaf the addresses at which it should listen and cannot
+     */
+    record Heard(boolean linked, List<String> deaf) {}
+
+    record Going(int going) {}
+
+    ServerOrders(
+            Ejabberd server,
+            PresenceSettings settings,
+            ToldState told,
+            ServedHomes served,
+            LongSupplier nanos) {
+        this.server = server;
+        this.settings = settings;
+        this.told = told;
+        this.served = served;
+        this.nanos = nanos;
+        waveAt = nanos.getAsLong();
+    }
+
+    /** Gives the orders that are due, and returns how things stand. */
+    ServerStanding give(Optional<Booked> booked) throws IOException, InterruptedException {
+        long now = nanos.getAsLong();
+        List<String> serves = served.served();
+        Optional<GroupHomes> group = served.group().or(() -> booked.map(Booked::group));
+        Map<String, Object> state = state(serves, group, booked);
+        if (!state.equals(said) || now - saidAt >= TELL_EVERY.toNanos() || !server.lives()) {
+            heard = server.order("tell", state, Heard.class);
+            sessions = server.order("count", Map.of(), SessionCount.class);
+            said = state;
+            saidAt = now;
+        }
+        Map<String, Duration> leaving = served.leaving();
+        markLeaving(leaving.keySet());
+        if (booked.isPresent() && heard.linked()) {
+            markWished(booked.get(), serves);
+        }
+        if (going > 0 && now - waveAt >= 0) {
+            int most =
+                    Waves.size(
+                            going,
+                            settings.loginsPerSecond(),
+                            leaving.values().stream().min(Comparator.naturalOrder()));
+            going =
+                    server.order("wave", Map.of("most", heard.linked() ? most : 0), Going.class)
+                            .going();
+            waveAt = now + Waves.PAUSE.toNanos();
+        }
+        String deaf =
+                heard.deaf().isEmpty()
+                        ? ""
+                        : "ejabberd cannot listen at "
+                                + String.join(", ", heard.deaf())
+                                + "; see the service's log";
+        ServerReport.State how =
+                deaf.isEmpty() ? ServerReport.State.READY : ServerReport.State.BROKEN;
+        ServerReport report =
+                new ServerReport(how, server.version(), deaf, heard.linked(), serves, sessions);
+        return new ServerStanding(
+                report, going == 0 || !heard.linked() ? leaving.keySet() : Set.of());
+    }
+
+    private Map<String, Object> state(
+            List<String> serves, Optional<GroupHomes> group, Optional<Booked> booked) {
+        List<GroupHomes.Home> homes = group.map(GroupHomes::homes).orElse(List.of());
+        boolean dual = booked.map(one -> one.wishes().dual()).orElse(false);
+        boolean drained = booked.map(one -> one.wishes().drained()).orElse(false);
+        Map<String, Object> state = new HashMap<>();
+        state.put("database", told.writable().map(DatabasePlace::of).orElse(null));
+        state.put("peer", told.otherAddress().map(EjabberdFiles::nodeAt).orElse(""));
+        state.put("loginsPerSecond", settings.loginsPerSecond());
+        state.put("dual", dual && !drained);
+        state.put(
+                "listen",
+                serves.stream()
+                        .map(settings.homeAddresses()::get)
+                        .filter(Objects::nonNull)
+                        .toList());
+        state.put(
+                "addresses",
+                homes.stream()
+                        .filter(one -> serves.contains(one.name()))
+                        .flatMap(one -> one.addresses().stream())
+                        .toList());
+        state.put(
+                "homes",
+                homes.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        GroupHomes.Home::name,
+                                        one ->
+                                                forClients(
+                                                        group.orElseThrow(),
+                                                        one,
+                                                        serves.contains(one.name()),
+                                                        dual))));
+        return state;
+    }
+
+    /** The backup is the node that does not serve the home now. */
+    private Map<String, String> forClients(
+            GroupHomes group, GroupHomes.Home home, boolean here, boolean dual) {
+        String own = told.ownAddress().orElse("");
+        String other = told.otherAddress().orElse("");
+        return Map.of(
+                "host", home.address().isEmpty() ? here ? own : other : home.address(),
+                "backup", here ? other : own,
+                "port", Integer.toString(settings.port()),
+                "dual", Boolean.toString(dual),
+                "relogin-least", Long.toString(group.reloginLeastMillis()),
+                "relogin-most", Long.toString(group.reloginMostMillis()));
+    }
+
+    /** The users of a home that moves go ahead to the other node's own address. */
+    private void markLeaving(Set<String> leaving) throws IOException, InterruptedException {
+        if (!sentAhead.containsAll(leaving) && heard.linked()) {
+            mark(leaving.stream().filter(home -> !sentAhead.contains(home)), home -> "", false);
+        }
+        sentAhead = leaving;
+    }
+
+    /** The users of a home that is served here stay: their address would bring them back. */
+    private void markWished(Booked booked, List<String> serves)
+            throws IOException, InterruptedException {
+        Map<String, String> elsewhere =
+                booked.group().homes().stream()
+                        .filter(one -> !serves.contains(one.name()))
+                        .collect(Collectors.toMap(GroupHomes.Home::name, GroupHomes.Home::address));
+        Optional<List<String>> drained =
+                Optional.of(serves).filter(any -> booked.wishes().drained());
+        boolean drain = drained.isPresent() && !drained.equals(drainedWhile);
+        if (drain || sentHome.orElse(booked.wishes().sentHome()) != booked.wishes().sentHome()) {
+            mark(elsewhere.keySet().stream(), elsewhere::get, drain);
+        }
+        drainedWhile = drained;
+        sentHome = OptionalLong.of(booked.wishes().sentHome());
+    }
+
+    private void mark(Stream<String> homes, UnaryOperator<String> address, boolean inactiveToo)
+            throws IOException, InterruptedException {
+        String other = told.otherAddress().orElse("");
+        Map<String, Object> to = new HashMap<>();
+        homes.forEach(
+                home ->
+                        to.put(
+                                home,
+                                Map.of(
+                                        "host",
+                                        address.apply(home).isEmpty() ? other : address.apply(home),
+                                        "port",
+                                        settings.port())));
+        going =
+                server.order("mark", Map.of("to", to, "inactive", inactiveToo), Going.class)
+                        .going();
+    }
+}

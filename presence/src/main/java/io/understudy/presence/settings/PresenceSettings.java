@@ -1,0 +1,139 @@
+package io.understudy.presence.settings;
+
+import io.understudy.part.settings.PartFile;
+import io.understudy.part.store.PartDatabase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The presence service's settings, as its file and its node have them.
+ *
+ * @param domain what stands behind the {@code @} in users' addresses
+ * @param certificateFile PEM with the domain's key and certificates
+ * @param keyFile by which the two servers know one another; the same on both nodes
+ * @param address at which ejabberd always listens
+ * @param homeAddresses at which it listens while the home that is named is served here
+ * @param linkPort at which the other node's server is reached
+ * @param tablesFile ejabberd's own description of its tables
+ * @param upgradeCommand which a shell runs while ejabberd is stopped for an upgrade
+ */
+public record PresenceSettings(
+        String node,
+        String domain,
+        Path certificateFile,
+        Path keyFile,
+        String address,
+        Map<String, String> homeAddresses,
+        int port,
+        int linkPort,
+        int loginsPerSecond,
+        Optional<UserDirectory> directory,
+        Path tablesFile,
+        Optional<String> upgradeCommand,
+        PartDatabase database,
+        Path stateFile,
+        Path data) {
+
+    private static final String DOMAIN = "presence.domain";
+    private static final String CERTIFICATE = "presence.certificate-file";
+    private static final String KEY = "presence.key-file";
+    private static final String ADDRESS = "presence.address";
+    private static final String HOME_ADDRESSES = "presence.home-addresses";
+    private static final String PORT = "presence.port";
+    private static final String LINK_PORT = "presence.link-port";
+    private static final String PACE = "presence.logins-per-second";
+    private static final String TABLES = "presence.tables-file";
+    private static final String UPGRADE = "presence.upgrade-command";
+    private static final String IP = "\\d{1,3}(\\.\\d{1,3}){3}|[\\p{XDigit}:.]*:[\\p{XDigit}:.]*";
+    private static final int USUAL_PORT = 5222;
+    private static final int USUAL_LINK_PORT = 22_001;
+    private static final int USUAL_PACE = 1000;
+    private static final int MOST_PORT = 65_535;
+    private static final int MOST_PACE = 100_000;
+
+    /**
+     * Reads a file of properties.
+     *
+     * @throws IOException if it cannot be read
+     * @throws IllegalArgumentException if something in it is wrong; the message says what
+     */
+    public static PresenceSettings read(Path path, Map<String, String> environment, String hostName)
+            throws IOException {
+        Set<String> keys = new HashSet<>(UserDirectory.KEYS);
+        keys.addAll(
+                List.of(
+                        DOMAIN,
+                        CERTIFICATE,
+                        KEY,
+                        ADDRESS,
+                        HOME_ADDRESSES,
+                        PORT,
+                        LINK_PORT,
+                        PACE,
+                        TABLES,
+                        UPGRADE));
+        PartFile file = PartFile.read(path, environment, keys);
+        Path state =
+                needed(file.stateFile(), "a node that starts it as a service with 'runs: both'");
+        String domain = needed(file.text(DOMAIN), DOMAIN).toLowerCase(Locale.ROOT);
+        return new PresenceSettings(
+                file.node(hostName),
+                matching(
+                        DOMAIN,
+                        domain,
+                        "[a-z0-9]([a-z0-9.-]*[a-z0-9])?",
+                        "a name like chat.example.org"),
+                needed(file.path(CERTIFICATE), CERTIFICATE + ": clients log in by TLS only"),
+                needed(file.path(KEY), KEY + ": the two servers know one another by it"),
+                matching(
+                        ADDRESS,
+                        file.text(ADDRESS).orElse("0.0.0.0"),
+                        IP,
+                        "an address like 0.0.0.0 or ::"),
+                homeAddresses(file),
+                file.number(PORT, USUAL_PORT, MOST_PORT),
+                file.number(LINK_PORT, USUAL_LINK_PORT, MOST_PORT),
+                file.number(PACE, USUAL_PACE, MOST_PACE),
+                UserDirectory.of(file),
+                file.path(TABLES).orElse(Path.of("/usr/share/ejabberd/sql/pg.sql")),
+                file.text(UPGRADE).filter(command -> !command.isEmpty()),
+                needed(file.toldDatabase("understudy-presence"), "a database in its instance"),
+                state,
+                file.path("data.directory").orElse(state.getParent().resolveSibling("presence")));
+    }
+
+    private static Map<String, String> homeAddresses(PartFile file) {
+        Map<String, String> addresses = new HashMap<>();
+        Stream.of(file.text(HOME_ADDRESSES).orElse("").split("[,\\s]+"))
+                .filter(one -> !one.isEmpty())
+                .map(
+                        one ->
+                                matching(
+                                                HOME_ADDRESSES,
+                                                one,
+                                                "[\\w-]+=(" + IP + ")",
+                                                "pairs like chat-a=10.77.0.101")
+                                        .split("=", 2))
+                .forEach(pair -> addresses.put(pair[0], pair[1]));
+        return Map.copyOf(addresses);
+    }
+
+    private static <T> T needed(Optional<T> value, String what) {
+        return value.orElseThrow(() -> new IllegalArgumentException("it needs " + what));
+    }
+
+    private static String matching(String key, String value, String pattern, String form) {
+        if (!value.matches(pattern)) {
+            throw new IllegalArgumentException(key + " takes " + form + ", not '" + value + "'");
+        }
+        return value;
+    }
+}

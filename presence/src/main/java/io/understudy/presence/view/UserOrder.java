@@ -1,0 +1,14 @@
+package io.understudy.presence.view;
+
+/**
+ * An operator's wish for a user; what is null stays as it is.
+ *
+ * @param home the instance; empty to have one chosen
+ */
+public record UserOrder(String password, String home) {
+
+    @Override
+    public String toString() {
+        return "UserOrder[home=" + home + "]";
+    }
+}

@@ -1,0 +1,48 @@
+%% The users of the instance's database, as ejabberd checks their passwords.
+-module(ejabberd_auth_understudy).
+-behaviour(ejabberd_auth).
+
+-export([start/1, stop/1, plain_password_required/1, store_type/1, use_cache/1, get_password/2]).
+-export([account/1]).
+
+-include("scram.hrl").
+
+start(_Host) -> ok.
+
+stop(_Host) -> ok.
+
+plain_password_required(_Host) -> false.
+
+store_type(_Host) -> scram.
+
+use_cache(_Host) -> false.
+
+get_password(User, _Host) ->
+    case read(User) of
+        {_Home, Scram} = Account when Scram /= <<>> ->
+            %% The same process opens the session, and needs no second question then.
+            put(?MODULE, {User, Account}),
+            [Iterations, Salt, Stored, Server] = binary:split(Scram, <<":">>, [global]),
+            {nocache, {ok, #scram{storedkey = Stored, serverkey = Server, salt = Salt, hash = sha,
+                                  iterationcount = binary_to_integer(Iterations)}}};
+        _ ->
+            {nocache, error}
+    end.
+
+%% Returns home and password of a user that is known to exist, here or in the site's directory.
+account(User) ->
+    case erase(?MODULE) of
+        {User, Account} ->
+            Account;
+        _ ->
+            [[Home]] = understudy_sql:rows(
+                ["SELECT understudy_presence_enrol(", understudy_sql:text(User), ")"]),
+            {Home, <<>>}
+    end.
+
+read(User) ->
+    case understudy_sql:rows(["SELECT home, scram FROM understudy_presence_user WHERE name = ",
+                              understudy_sql:text(User)]) of
+        [[Home, Scram]] -> {Home, Scram};
+        [] -> none
+    end.

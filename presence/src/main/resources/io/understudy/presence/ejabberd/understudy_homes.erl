@@ -1,0 +1,232 @@
+%% The sessions of this server with their users' homes: they are let in at a pace, counted, held
+%% inactive for dual registration, and sent to another server in waves.
+-module(understudy_homes).
+
+-export([start/1, count/0, has_sessions/0, mark/2, wave/1, cut/1, end_inactive/0]).
+-export([connects/2, opened/1, copy/2, sends/1, appears/1, info/2]).
+
+-include("xmpp.hrl").
+-include_lib("stdlib/include/ms_transform.hrl").
+
+-define(SPACE, <<"urn:understudy:presence:0">>).
+
+%% A client that would wait longer for its turn is told to come again.
+-define(LONGEST_WAIT_MICROS, 60000000).
+
+%% A session that is sent away has so long for the acknowledgement of what is on its way.
+-define(PARTING_MILLIS, 1000).
+-define(LOOK_MILLIS, 25).
+-define(REVISE_MILLIS, 1000).
+
+%% `going' is no, the place to which a wave will send it, or sent.
+-record(here, {pid, user, home, scram, address, inactive = false, going = no}).
+
+start(Host) ->
+    persistent_term:put(understudy_turn, atomics:new(1, [])),
+    atomics:put(persistent_term:get(understudy_turn), 1, erlang:monotonic_time(microsecond)),
+    Starter = self(),
+    mod_understudy:keep(?MODULE, fun() ->
+        ets:new(?MODULE, [named_table, public, {keypos, #here.pid}, {write_concurrency, true}]),
+        Starter ! {?MODULE, ready},
+        watch()
+    end),
+    receive {?MODULE, ready} -> ok end,
+    mod_understudy:keep(understudy_revising, fun() -> revise(none) end),
+    [ejabberd_hooks:add(Hook, Host, ?MODULE, Function, 30)
+     || {Hook, Function} <-
+            [{c2s_stream_started, connects}, {c2s_session_opened, opened},
+             {c2s_session_resumed, opened}, {c2s_copy_session, copy}, {user_send_packet, sends},
+             {c2s_self_presence, appears}, {c2s_handle_info, info}]].
+
+%% Letting in
+
+%% The wait comes before TLS, which is the most of what a login costs.
+connects(#{understudy_admitted := true} = State, _Header) ->
+    State;
+connects(State, _Header) ->
+    case turn(persistent_term:get(understudy_turn), mod_understudy:told(<<"loginsPerSecond">>)) of
+        later ->
+            {stop, ejabberd_c2s:send(State, xmpp:serr_resource_constraint())};
+        Wait ->
+            timer:sleep(Wait div 1000),
+            State#{understudy_admitted => true}
+    end.
+
+turn(_Turn, undefined) ->
+    later;
+turn(Turn, Pace) ->
+    Now = erlang:monotonic_time(microsecond),
+    Next = atomics:get(Turn, 1),
+    Own = max(Now, Next),
+    if Own - Now > ?LONGEST_WAIT_MICROS -> later;
+       true ->
+           case atomics:compare_exchange(Turn, 1, Next, Own + 1000000 div Pace) of
+               ok -> Own - Now;
+               _Taken -> turn(Turn, Pace)
+           end
+    end.
+
+opened(#{jid := #jid{luser = User}, socket := Socket} = State) ->
+    {Home, Scram} = ejabberd_auth_understudy:account(User),
+    ets:insert(?MODULE, #here{pid = self(), user = User, home = Home, scram = Scram,
+                              address = address(xmpp_socket:sockname(Socket)),
+                              inactive = is_map_key(understudy_inactive, State)}),
+    ?MODULE ! {watch, self(), User},
+    Home == <<>> andalso (self() ! {understudy_end, homeless()}),
+    State.
+
+address({ok, {{0, 0, 0, 0, 0, 16#ffff, _, _} = Mapped, _Port}}) -> inet:ipv4_mapped_ipv6_address(Mapped);
+address({ok, {Address, _Port}}) -> Address;
+address(_Closed) -> none.
+
+homeless() -> xmpp:serr_policy_violation(<<"No home is assigned to this user">>, <<"en">>).
+
+copy(State, Former) -> maps:merge(State, maps:with([understudy_inactive], Former)).
+
+watch() ->
+    receive
+        {watch, Pid, User} ->
+            monitor(process, Pid, [{tag, {ended, User}}]);
+        {{ended, User}, _, process, Pid, _Why} ->
+            ets:delete(?MODULE, Pid),
+            %% A session that was killed has not taken itself out.
+            case ejabberd_sm_understudy:lookup({User, Pid}) of
+                [] -> ok;
+                [Session] ->
+                    ejabberd_sm_understudy:delete_session(Session),
+                    understudy_link:lost([Session])
+            end
+    end,
+    watch().
+
+%% Sessions follow their users: to another home, and out when the user or the password is gone.
+revise(Known) ->
+    timer:sleep(?REVISE_MILLIS),
+    case understudy_sql:once("SELECT revision FROM understudy_presence_setting") of
+        {ok, Revision} when Revision /= Known ->
+            Sessions = ets:tab2list(?MODULE),
+            Users = understudy_sql:texts(lists:usort([One#here.user || One <- Sessions])),
+            case understudy_sql:once(["SELECT name, home, scram FROM understudy_presence_user"
+                                      " JOIN unnest(", Users, ") name USING (name)"]) of
+                {ok, Rows} ->
+                    Accounts = maps:from_list([{Name, {Home, Scram}} || [Name, Home, Scram] <- Rows]),
+                    [follow(One, maps:get(One#here.user, Accounts, none)) || One <- Sessions],
+                    mod_roster_understudy:forget(),
+                    revise(Revision);
+                _ -> revise(Known)
+            end;
+        _ -> revise(Known)
+    end.
+
+follow(#here{pid = Pid, scram = Scram}, {<<>>, Scram}) -> Pid ! {understudy_end, homeless()};
+follow(#here{pid = Pid, scram = Scram}, {Home, Scram}) -> set(Pid, #here.home, Home);
+follow(#here{pid = Pid}, _) -> Pid ! {understudy_end, xmpp:serr_not_authorized()}.
+
+set(Pid, Field, Value) -> ets:update_element(?MODULE, Pid, {Field, Value}).
+
+%% What clients ask
+
+sends({#iq{type = Type, sub_els = [#xmlel{name = Name} = Element]} = Iq, State} = Unchanged)
+  when Type == get; Type == set ->
+    case xmpp:get_ns(Element) of
+        ?SPACE -> {stop, {drop, answer(Type, Name, Element, Iq, State)}};
+        _ -> Unchanged
+    end;
+sends(Unchanged) ->
+    Unchanged.
+
+answer(get, <<"home">>, _, Iq, State) ->
+    Name = ets:lookup_element(?MODULE, self(), #here.home),
+    Told = maps:get(Name, mod_understudy:told(<<"homes">>), #{}),
+    Home = #xmlel{name = <<"home">>,
+                  attrs = [{<<"xmlns">>, ?SPACE}, {<<"name">>, Name} | maps:to_list(Told)]},
+    ejabberd_c2s:send(State, xmpp:make_iq_result(Iq, Home));
+answer(set, <<"inactive">>, _, Iq, State) ->
+    case mod_understudy:told(<<"dual">>) andalso not is_map_key(pres_last, State) of
+        true ->
+            set(self(), #here.inactive, true),
+            ejabberd_c2s:send(State#{understudy_inactive => true}, xmpp:make_iq_result(Iq));
+        false ->
+            xmpp_stream_in:send_error(State, Iq, xmpp:err_not_allowed())
+    end;
+answer(set, <<"activate">>, Element, Iq, State) ->
+    case string:to_integer(fxml:get_tag_attr_s(<<"h">>, Element)) of
+        {Handled, <<>>} when is_integer(Handled), Handled >= 0 ->
+            Stream = fxml:get_tag_attr_s(<<"previd">>, Element),
+            ejabberd_c2s:send(understudy_mailbox:settle(State, Stream, Handled),
+                              xmpp:make_iq_result(Iq));
+        _ ->
+            xmpp_stream_in:send_error(State, Iq, xmpp:err_bad_request())
+    end;
+answer(_, _, _, Iq, State) ->
+    xmpp_stream_in:send_error(State, Iq, xmpp:err_feature_not_implemented()).
+
+appears({#presence{type = available} = Presence, #{understudy_inactive := true} = State}) ->
+    set(self(), #here.inactive, false),
+    {Presence, maps:remove(understudy_inactive, State)};
+appears(Unchanged) ->
+    Unchanged.
+
+%% Counting
+
+has_sessions() -> ets:info(?MODULE, size) > 0.
+
+count() ->
+    Active = ets:select(?MODULE, ets:fun2ms(
+        fun(#here{inactive = false, user = User, home = Home}) -> {User, Home} end)),
+    More = fun(_User, Home, Sums) -> maps:update_with(Home, fun(N) -> N + 1 end, 1, Sums) end,
+    #{active => length(Active),
+      inactive => ets:select_count(?MODULE, ets:fun2ms(fun(#here{inactive = true}) -> true end)),
+      going => going(),
+      users => maps:fold(More, #{}, maps:from_list(Active))}.
+
+going() -> ets:select_count(?MODULE, ets:fun2ms(fun(#here{going = Going}) -> Going /= no end)).
+
+%% Sending away
+
+%% Marks the sessions that are here now, so that a client which comes straight back is left alone.
+%% `To' has the place for each home whose users are to go.
+mark(To, Inactive) ->
+    [set(Pid, #here.going, maps:get(Home, To))
+     || #here{pid = Pid, home = Home, inactive = Rests, going = no} <- ets:tab2list(?MODULE),
+        is_map_key(Home, To), Inactive orelse not Rests],
+    going().
+
+wave(Most) ->
+    Marked = ets:fun2ms(fun(#here{pid = Pid, going = To}) when is_map(To) -> {Pid, To} end),
+    case Most > 0 andalso ets:select(?MODULE, Marked, Most) of
+        {Sessions, _More} ->
+            Deadline = erlang:monotonic_time(millisecond) + ?PARTING_MILLIS,
+            [set(Pid, #here.going, sent) andalso (Pid ! {understudy_leave, To, Deadline})
+             || {Pid, To} <- Sessions];
+        _None -> ok
+    end,
+    going().
+
+cut(Address) ->
+    [Pid ! {understudy_end, xmpp:serr_reset()}
+     || #here{pid = Pid, address = Own} <- ets:tab2list(?MODULE), Own == Address].
+
+end_inactive() ->
+    Why = xmpp:serr_policy_violation(<<"Dual registration is off here">>, <<"en">>),
+    [Pid ! {understudy_end, Why} || #here{pid = Pid, inactive = true} <- ets:tab2list(?MODULE)].
+
+info(State, {understudy_end, Why}) ->
+    {stop, ejabberd_c2s:send(State, Why)};
+info(State, {understudy_leave, #{<<"host">> := Host, <<"port">> := Port}, Deadline} = Leave) ->
+    Late = erlang:monotonic_time(millisecond) > Deadline,
+    case Late orelse understudy_mailbox:is_settled(State) of
+        true ->
+            {stop, ejabberd_c2s:send(State, xmpp:serr_see_other_host({place(Host), Port}))};
+        false ->
+            erlang:send_after(?LOOK_MILLIS, self(), Leave),
+            {stop, State#{understudy_leaving => true}}
+    end;
+info(State, _Other) ->
+    State.
+
+place(Host) ->
+    case inet:parse_address(binary_to_list(Host)) of
+        {ok, Address} -> Address;
+        {error, _} -> Host
+    end.

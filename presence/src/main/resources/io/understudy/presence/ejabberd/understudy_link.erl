@@ -1,0 +1,127 @@
+%% The link between the two servers: it carries sessions over, and tells contacts of those that were
+%% lost with the other server and did not come back.
+-module(understudy_link).
+
+-export([start/0, is_linked/0, changed/2, wake/1, lost/1, key/3]).
+
+-include("xmpp.hrl").
+-include("ejabberd_sm.hrl").
+
+-define(SESSIONS, ejabberd_sm_understudy).
+-define(CONFIRM_MILLIS, 500).
+-define(DIAL_MILLIS, 500).
+
+%% A user who is back within this time is never shown as gone.
+-define(GRACE_MILLIS, 5000).
+
+start() ->
+    mod_understudy:keep(?MODULE, fun() ->
+        process_flag(priority, high),
+        process_flag(message_queue_data, off_heap),
+        net_kernel:monitor_nodes(true),
+        [self() ! {nodeup, Node} || Node <- nodes()],
+        loop([])
+    end),
+    mod_understudy:keep(understudy_dialling, fun dial/0).
+
+is_linked() -> nodes() /= [].
+
+%% A session of this server has changed; the caller may wait a moment until the other knows.
+changed(Key, Wait) ->
+    case {whereis(?MODULE), Wait andalso is_linked()} of
+        {undefined, _} ->
+            ok;
+        {Link, false} ->
+            Link ! {changed, Key, none},
+            ok;
+        {Link, true} ->
+            Alias = alias([reply]),
+            Link ! {changed, Key, Alias},
+            receive {Alias, known} -> ok
+            after ?CONFIRM_MILLIS ->
+                unalias(Alias),
+                receive {Alias, known} -> ok after 0 -> ok end
+            end
+    end.
+
+%% A user's sessions at both servers look for mail.
+wake(User) ->
+    understudy_mailbox:wake(User),
+    [erlang:send({?MODULE, Node}, {wake, User}, [noconnect, nosuspend]) || Node <- nodes()],
+    ok.
+
+%% Sessions have ended without a word to their users' contacts.
+lost(Sessions) ->
+    [understudy_mailbox:wake(User) || #session{us = {User, _}} <- Sessions],
+    Shown = [jid:make(Usr) || #session{usr = Usr, priority = P} <- Sessions, is_integer(P)],
+    spawn(fun() ->
+        timer:sleep(?GRACE_MILLIS),
+        lists:foreach(fun show_gone/1, Shown)
+    end).
+
+%% TLS asks for the key that both nodes have.
+key(psk, _Identity, File) -> file:read_file(File).
+
+%% `Peers' have been sent all sessions, and are sent each change.
+loop(Peers) ->
+    receive
+        {changed, Key, Alias} ->
+            [send(Peer, {session, Key, ?SESSIONS:lookup(Key), Alias}) || Peer <- Peers],
+            loop(Peers);
+        {session, Key, Session, Alias} ->
+            ?SESSIONS:store(Key, Session),
+            Alias == none orelse erlang:send(Alias, {Alias, known}, [noconnect]),
+            loop(Peers);
+        {wake, User} ->
+            understudy_mailbox:wake(User),
+            loop(Peers);
+        {nodeup, Node} ->
+            send(Node, {hello, node(), ?SESSIONS:of_node(node()), first}),
+            loop(lists:usort([Node | Peers]));
+        {hello, Node, Sessions, Turn} ->
+            %% The other link may not have been there yet for this one's first word.
+            Turn == first andalso send(Node, {hello, node(), ?SESSIONS:of_node(node()), second}),
+            meet(Node, Sessions),
+            loop(lists:usort([Node | Peers]));
+        {nodedown, Node} ->
+            mod_roster_understudy:forget(),
+            lost(remove(Node)),
+            loop(Peers -- [Node])
+    end.
+
+send(Node, Message) -> erlang:send({?MODULE, Node}, Message, [noconnect]).
+
+meet(Node, Sessions) ->
+    Known = remove(Node),
+    [?SESSIONS:store(?SESSIONS:key(One), [One]) || One <- Sessions],
+    mod_roster_understudy:forget(),
+    %% The users over there have heard nothing of those here for a while.
+    Known == [] andalso Sessions /= [] andalso
+        [ejabberd_c2s:resend_presence(Pid)
+         || #session{sid = {_, Pid}} <- ?SESSIONS:of_node(node())].
+
+remove(Node) ->
+    Sessions = ?SESSIONS:of_node(Node),
+    [?SESSIONS:store(?SESSIONS:key(One), []) || One <- Sessions],
+    Sessions.
+
+show_gone(#jid{luser = User, lserver = Host, lresource = Resource} = Jid) ->
+    IsBack = fun() ->
+        lists:keymember(Resource, 2, ejabberd_sm:get_user_present_resources(User, Host))
+    end,
+    Contacts = [Contact
+                || not IsBack(),
+                   #roster_item{jid = Contact, subscription = Kind} <-
+                       ejabberd_hooks:run_fold(roster_get, Host, [], [{User, Host}]),
+                   Kind == both orelse Kind == from],
+    [ejabberd_router:route(#presence{type = unavailable, from = Jid, to = To})
+     || not IsBack(), To <- [jid:remove_resource(Jid) | Contacts]].
+
+dial() ->
+    case mod_understudy:told(<<"peer">>) of
+        undefined -> ok;
+        <<>> -> lists:foreach(fun erlang:disconnect_node/1, nodes());
+        Peer -> net_kernel:connect_node(binary_to_atom(Peer))
+    end,
+    timer:sleep(?DIAL_MILLIS),
+    dial().

@@ -1,0 +1,63 @@
+%% The presence service gives orders on standard input and reads answers on standard output, one
+%% object of JSON a line. No order waits for the database. The server ends when the service does.
+-module(understudy_orders).
+
+-export([start/0]).
+
+start() ->
+    mod_understudy:keep(?MODULE, fun() ->
+        process_flag(priority, high),
+        Port = open_port({fd, 0, 1}, [binary, eof, {line, 1 bsl 20}]),
+        say(Port, #{id => 0, version => ejabberd_option:version()}),
+        loop(Port, [])
+    end).
+
+loop(Port, Listening) ->
+    receive
+        {Port, {data, {eol, Line}}} ->
+            #{<<"id">> := Id, <<"order">> := Order, <<"with">> := With} =
+                jiffy:decode(Line, [return_maps]),
+            {Answer, Now} = obey(Order, With, Listening),
+            say(Port, Answer#{id => Id}),
+            loop(Port, Now);
+        {Port, eof} ->
+            erlang:halt(0)
+    end.
+
+say(Port, Answer) -> port_command(Port, [jiffy:encode(Answer), $\n]).
+
+obey(<<"tell">>, Told, Listening) ->
+    Former = persistent_term:get(understudy_told, #{}),
+    persistent_term:put(understudy_told, Told),
+    Wanted = maps:get(<<"listen">>, Told),
+    Now = listen(Wanted, Listening),
+    Told == Former orelse changed(Former, Told),
+    {#{linked => understudy_link:is_linked(), deaf => Wanted -- Now}, Now};
+obey(<<"count">>, _, Listening) ->
+    {understudy_homes:count(), Listening};
+obey(<<"mark">>, #{<<"to">> := To, <<"inactive">> := Inactive}, Listening) ->
+    {#{going => understudy_homes:mark(To, Inactive)}, Listening};
+obey(<<"wave">>, #{<<"most">> := Most}, Listening) ->
+    {#{going => understudy_homes:wave(Most)}, Listening}.
+
+changed(Former, #{<<"database">> := Database, <<"addresses">> := Addresses} = Told) ->
+    Database == maps:get(<<"database">>, Former, null) orelse understudy_sql:move(Database),
+    %% A connection to an address that has left would be kept until its pings ran out.
+    lists:foreach(fun(Left) -> understudy_homes:cut(address(Left)) end,
+                  maps:get(<<"addresses">>, Former, []) -- Addresses),
+    maps:get(<<"dual">>, Told) orelse understudy_homes:end_inactive().
+
+%% Returns the addresses at which it listens now, beside those of its configuration.
+listen(Wanted, Listening) ->
+    [{{Port, _, tcp}, ejabberd_c2s, Options} | _] = ejabberd_option:listen(),
+    %% ejabberd's delete_listener knows only those of the configuration.
+    [supervisor:Step(ejabberd_listener, {Port, address(One), tcp})
+     || One <- Listening -- Wanted, Step <- [terminate_child, delete_child]],
+    [One || One <- Wanted,
+            lists:member(One, Listening) orelse
+                ejabberd_listener:add_listener({Port, address(One), tcp}, ejabberd_c2s,
+                                               Options#{ip => address(One)}) == ok].
+
+address(Text) ->
+    {ok, Address} = inet:parse_address(binary_to_list(Text)),
+    Address.

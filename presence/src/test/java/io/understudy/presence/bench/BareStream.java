@@ -1,0 +1,147 @@
+package io.understudy.presence.bench;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/**
+ * A client's stream word by word, for what libraries do not let a test choose. It acknowledges
+ * nothing by itself.
+ */
+public final class BareStream implements AutoCloseable {
+
+    private static final String HEADER =
+            "<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='"
+                    + ChatSite.DOMAIN
+                    + "'>";
+    private static final int PATIENCE_MILLIS = 30_000;
+
+    private final Socket plain;
+    private final StringBuilder heard = new StringBuilder();
+    private Socket socket;
+    private Reader reader;
+    private int read;
+    private int counted;
+    private int textsRead;
+
+    /** Connects and begins TLS. */
+    public BareStream(ChatSite site, String address, int port) throws Exception {
+        plain = new Socket(address, port);
+        plain.setSoTimeout(PATIENCE_MILLIS);
+        use(plain);
+        ask(HEADER, "</stream:features>");
+        ask("<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed [^>]*>");
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, new TrustManager[] {site.trust()}, null);
+        use(tls.getSocketFactory().createSocket(plain, ChatSite.DOMAIN, port, true));
+        ask(HEADER, "</stream:features>");
+    }
+
+    private void use(Socket next) throws IOException {
+        socket = next;
+        reader = new InputStreamReader(next.getInputStream(), StandardCharsets.UTF_8);
+    }
+
+    /** Gives name and password; returns whether they are taken. */
+    public boolean authenticate(String name, String password) throws IOException {
+        String words =
+                Base64.getEncoder()
+                        .encodeToString(
+                                ("\0" + name + "\0" + password).getBytes(StandardCharsets.UTF_8));
+        if (ask(
+                        "<auth xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='PLAIN'>"
+                                + words
+                                + "</auth>",
+                        "<success|</failure>")
+                .startsWith("</")) {
+            return false;
+        }
+        ask(HEADER, "</stream:features>");
+        return true;
+    }
+
+    /** Opens a session with acknowledgements; returns the name by which its stream is resumed. */
+    public String open() throws IOException {
+        ask("<iq type='set' id='b'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'/></iq>", "</iq>");
+        String enabled = ask("<enable xmlns='urn:xmpp:sm:3' resume='true'/>", "<enabled [^>]*>");
+        counted = read;
+        return enabled.replaceAll(".* id='([^']*)'.*", "$1");
+    }
+
+    /** Sends a message, and waits until it is acknowledged. */
+    public void message(String to, String id, String text) throws IOException {
+        ask(
+                "<message type='chat' id='%s' to='%s@%s'><body>%s</body></message><r xmlns='urn:xmpp:sm:3'/>"
+                        .formatted(id, to, ChatSite.DOMAIN, text),
+                "<a [^>]*>");
+    }
+
+    /** Returns the text of the next message, which may have come before what was awaited last. */
+    public String nextText() throws IOException {
+        int before = read;
+        read = textsRead;
+        String text = await("<body>.*?</body>").replaceAll("</?body>", "");
+        textsRead = read;
+        read = Math.max(read, before);
+        return text;
+    }
+
+    /** Returns how many stanzas it has read of its session. */
+    public long handled() {
+        return Pattern.compile("<(message|presence|iq)[ >/]")
+                .matcher(heard.substring(counted, read))
+                .results()
+                .count();
+    }
+
+    /** Returns all that it has read. */
+    public String heard() {
+        return heard.substring(0, read);
+    }
+
+    public void say(String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Says something, and reads on as {@link #await} does. */
+    public String ask(String text, String pattern) throws IOException {
+        say(text);
+        return await(pattern);
+    }
+
+    /** Reads until something fits the pattern, and returns that. */
+    public String await(String pattern) throws IOException {
+        Pattern wanted = Pattern.compile(pattern);
+        char[] buffer = new char[8192];
+        while (true) {
+            Matcher found = wanted.matcher(heard);
+            if (found.find(read)) {
+                read = found.end();
+                return found.group();
+            }
+            try {
+                int count = reader.read(buffer);
+                if (count < 0) {
+                    throw new EOFException();
+                }
+                heard.append(buffer, 0, count);
+            } catch (IOException e) {
+                throw new IOException("no " + pattern + " in: " + heard.substring(read), e);
+            }
+        }
+    }
+
+    /** Breaks the connection without a word. */
+    @Override
+    public void close() throws IOException {
+        plain.close();
+    }
+}

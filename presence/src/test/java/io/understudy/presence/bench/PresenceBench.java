@@ -1,0 +1,281 @@
+package io.understudy.presence.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.part.store.PartDatabase;
+import io.understudy.part.store.PartPostgres;
+import io.understudy.presence.ejabberd.DatabasePlace;
+import io.understudy.presence.home.GroupHomes;
+import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.server.PresenceService;
+import io.understudy.presence.settings.PresenceSettings;
+import io.understudy.presence.view.PresenceServer;
+import io.understudy.presence.view.PresenceState;
+import io.understudy.presence.view.UserOrder;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Two presence services with their ejabberds and one database. The test plays their nodes: alpha is
+ * home of {@link #A}, beta of {@link #B}.
+ */
+public final class PresenceBench implements AutoCloseable {
+
+    public static final String ALPHA = "alpha";
+    public static final String BETA = "beta";
+    public static final String A = "chat-a";
+    public static final String B = "chat-b";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Map<String, String> ADDRESSES =
+            Map.of(ALPHA, "127.0.33.1", BETA, "127.0.33.2", A, "127.0.33.101", B, "127.0.33.102");
+
+    public final ChatSite site;
+    public final int port;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final PartPostgres postgres;
+    private final Path directory;
+    private final Path settings;
+    private final Map<String, PresenceService> services = new LinkedHashMap<>();
+    private long sequence;
+
+    /**
+     * Starts both, and returns when each serves its home.
+     *
+     * @param directory the console of alpha finds its service in {@code run} below
+     * @param more lines of the settings
+     */
+    public PresenceBench(PartPostgres postgres, Path directory, String more) throws Exception {
+        this.postgres = postgres;
+        this.directory = directory;
+        site = new ChatSite(directory.resolve("site"));
+        // The account of ejabberd must come through.
+        for (Path above = directory;
+                !above.equals(Path.of(System.getProperty("java.io.tmpdir")))
+                        && above.getParent() != null;
+                above = above.getParent()) {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(above);
+            if (permissions.add(PosixFilePermission.OTHERS_EXECUTE)) {
+                Files.setPosixFilePermissions(above, permissions);
+            }
+        }
+        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)));
+                ServerSocket other =
+                        new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)))) {
+            port = one.getLocalPort();
+            settings =
+                    site.settings(
+                            "presence.address=${OWN}\ndata.directory=${DATA}\npresence.port=%d\npresence.link-port=%d\npresence.home-addresses=%s=%s, %s=%s\n%s"
+                                    .formatted(
+                                            port,
+                                            other.getLocalPort(),
+                                            A,
+                                            address(A),
+                                            B,
+                                            address(B),
+                                            more));
+        }
+        Files.writeString(directory.resolve("password"), "none");
+        try {
+            start(ALPHA);
+            start(BETA);
+            whole();
+        } catch (Exception | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Returns the address of a node or a home. */
+    public static String address(String name) {
+        return ADDRESSES.get(name);
+    }
+
+    private Path run(String node) {
+        return directory.resolve(node.equals(ALPHA) ? "run" : "run-" + node);
+    }
+
+    /** Starts a node's service, unless it runs. */
+    public void start(String node) throws IOException {
+        if (services.containsKey(node)) {
+            return;
+        }
+        PartDatabase database = postgres.place();
+        tell(node, database.addresses());
+        DatabasePlace place = DatabasePlace.of(database.addresses());
+        Map<String, String> environment =
+                Map.of(
+                        "OWN", address(node),
+                        "DATA", directory.resolve("presence-" + node).toString(),
+                        "UNDERSTUDY_STATE_FILE", run(node).resolve("state").toString(),
+                        "UNDERSTUDY_DATABASE_1_HOST", place.host(),
+                        "UNDERSTUDY_DATABASE_1_PORT", Integer.toString(place.port()),
+                        "UNDERSTUDY_DATABASE_1_NAME", database.database(),
+                        "UNDERSTUDY_DATABASE_1_USER", database.user(),
+                        "UNDERSTUDY_DATABASE_1_PASSWORD_FILE",
+                                directory.resolve("password").toString());
+        services.put(
+                node,
+                new PresenceService(
+                        PresenceSettings.read(settings, environment, node),
+                        System::nanoTime,
+                        new SecureRandom()));
+    }
+
+    /** Tells a node's service where the database takes changes. */
+    public void tell(String node, String writable) throws IOException {
+        String other = node.equals(ALPHA) ? BETA : ALPHA;
+        Path next =
+                Files.writeString(
+                        Files.createDirectories(run(node)).resolve("next"),
+                        "UNDERSTUDY_ACTIVE=alpha\nUNDERSTUDY_OTHER_NODE=%s\nUNDERSTUDY_OWN_ADDRESS=%s\nUNDERSTUDY_OTHER_ADDRESS=%s\nUNDERSTUDY_DATABASE_1_WRITABLE=%s\n"
+                                .formatted(other, address(node), address(other), writable));
+        Files.move(next, run(node).resolve("state"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Kills a node's ejabberd, and ends its service. */
+    public void kill(String node) throws IOException {
+        services.remove(node).close();
+    }
+
+    /** Returns when both run, each serves its own home, and they are linked. */
+    public void whole() throws Exception {
+        start(ALPHA);
+        start(BETA);
+        say(BETA, A, ServedHomes.Stage.LEFT);
+        say(ALPHA, B, ServedHomes.Stage.LEFT);
+        serve(ALPHA, A);
+        serve(BETA, B);
+        until(
+                "both servers are linked",
+                () -> {
+                    HttpResponse<String> answer = send(ALPHA, "part-presence", "GET", "state", "");
+                    return answer.statusCode() == 200
+                            && JSON.readValue(answer.body(), PresenceState.class).servers().stream()
+                                            .filter(
+                                                    one ->
+                                                            one.works()
+                                                                    && one.report().linked()
+                                                                    && one.report().serves().size()
+                                                                            == 1)
+                                            .count()
+                                    == 2;
+                });
+    }
+
+    /** Has a node serve a home, and returns when it does. */
+    public void serve(String node, String home) throws Exception {
+        until(node + " serves " + home, () -> say(node, home, ServedHomes.Stage.SERVES));
+    }
+
+    /** Says what a node does with a home; returns whether that is done. */
+    public boolean say(String node, String home, ServedHomes.Stage stage) throws Exception {
+        GroupHomes group =
+                new GroupHomes(
+                        "BALANCED",
+                        0,
+                        1000,
+                        List.of(
+                                new GroupHomes.Home(A, ALPHA, List.of()),
+                                new GroupHomes.Home(B, BETA, List.of())));
+        ServedHomes.HomeClaim claim =
+                new ServedHomes.HomeClaim(++sequence, stage, Duration.ofHours(1).toMillis(), group);
+        return JSON.readTree(send(node, "presence-homes", "PUT", "homes/" + home, claim).body())
+                .get("done")
+                .asBoolean();
+    }
+
+    /** Adds a user at a home; with an empty one it is chosen. */
+    public void add(String name, String home) throws Exception {
+        ask("POST", "users/" + name, new UserOrder(ChatSite.PASSWORD, home));
+    }
+
+    /** Returns a session of a user at a node or a home, which has not appeared yet. */
+    public BareStream authenticated(String name, String place) throws Exception {
+        BareStream stream = new BareStream(site, address(place), port);
+        assertTrue(stream.authenticate(name, ChatSite.PASSWORD), stream::heard);
+        return stream;
+    }
+
+    public PresenceState state() throws Exception {
+        return JSON.treeToValue(ask("GET", "state", ""), PresenceState.class);
+    }
+
+    /** Returns what a node's server has written of itself. */
+    public PresenceServer server(String node) throws Exception {
+        return state().servers().stream()
+                .filter(one -> one.node().equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Asks as a console does; a refusal fails. */
+    public JsonNode ask(String method, String path, Object body) throws Exception {
+        HttpResponse<String> answer = answer(method, path, body);
+        assertEquals(200, answer.statusCode(), () -> method + " " + path + ": " + answer.body());
+        return JSON.readTree(answer.body());
+    }
+
+    /**
+     * Asks as the console of a node that runs does; a text is sent as it is, anything else as JSON.
+     */
+    public HttpResponse<String> answer(String method, String path, Object body) throws Exception {
+        return send(services.keySet().iterator().next(), "part-presence", method, path, body);
+    }
+
+    private HttpResponse<String> send(
+            String node, String file, String method, String path, Object body) throws Exception {
+        Properties told = new Properties();
+        told.load(new StringReader(Files.readString(run(node).resolve(file))));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + told.get("port") + "/" + path));
+        request.method(
+                method,
+                HttpRequest.BodyPublishers.ofString(
+                        body instanceof String text ? text : JSON.writeValueAsString(body)));
+        return http.send(
+                request.timeout(LIMIT).header("Authorization", "Bearer " + told.get("key")).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Waits until something is so. */
+    public static void until(String what, Callable<Boolean> done) throws Exception {
+        for (long began = System.nanoTime(); !done.call(); TimeUnit.MILLISECONDS.sleep(50)) {
+            assertTrue(
+                    System.nanoTime() - began < LIMIT.toNanos(),
+                    "not within " + LIMIT + ": " + what);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (String node : List.copyOf(services.keySet())) {
+            kill(node);
+        }
+    }
+}

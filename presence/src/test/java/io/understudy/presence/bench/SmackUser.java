@@ -1,0 +1,103 @@
+package io.understudy.presence.bench;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.jivesoftware.smack.ReconnectionManager;
+import org.jivesoftware.smack.SmackException;
+import org.jivesoftware.smack.filter.MessageWithBodiesFilter;
+import org.jivesoftware.smack.filter.StanzaTypeFilter;
+import org.jivesoftware.smack.packet.Message;
+import org.jivesoftware.smack.roster.Roster;
+import org.jivesoftware.smack.tcp.XMPPTCPConnection;
+import org.jivesoftware.smack.tcp.XMPPTCPConnectionConfiguration;
+import org.jxmpp.jid.BareJid;
+import org.jxmpp.jid.impl.JidCreate;
+
+/** A user with the library Smack as it comes: it connects again and repeats messages by itself. */
+public final class SmackUser implements AutoCloseable {
+
+    /** The texts that have come, in their order. */
+    public final List<String> received = new CopyOnWriteArrayList<>();
+
+    /** The texts that a server has acknowledged. */
+    public final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+    private final XMPPTCPConnection connection;
+    private final Roster roster;
+
+    /** Logs in, and lets everybody see its presence who asks. */
+    public SmackUser(ChatSite site, String name, String address, int port) throws Exception {
+        connection =
+                new XMPPTCPConnection(
+                        XMPPTCPConnectionConfiguration.builder()
+                                .setXmppDomain(ChatSite.DOMAIN)
+                                .setHostAddress(InetAddress.getByName(address))
+                                .setPort(port)
+                                .setUsernameAndPassword(name, ChatSite.PASSWORD)
+                                .setCustomX509TrustManager(site.trust())
+                                .build());
+        connection.setReplyTimeout(TimeUnit.SECONDS.toMillis(30));
+        connection.addRequestAckPredicate(StanzaTypeFilter.MESSAGE);
+        connection.addStanzaAcknowledgedListener(
+                stanza -> {
+                    if (stanza instanceof Message message) {
+                        acknowledged.add(message.getBody());
+                    }
+                });
+        connection.addSyncStanzaListener(
+                stanza -> received.add(((Message) stanza).getBody()),
+                MessageWithBodiesFilter.INSTANCE);
+        roster = Roster.getInstanceFor(connection);
+        roster.setSubscriptionMode(Roster.SubscriptionMode.accept_all);
+        ReconnectionManager again = ReconnectionManager.getInstanceFor(connection);
+        again.setFixedDelay(1);
+        again.enableAutomaticReconnection();
+        connection.connect().login();
+    }
+
+    private static BareJid address(String name) {
+        return JidCreate.bareFromOrThrowUnchecked(name + "@" + ChatSite.DOMAIN);
+    }
+
+    /**
+     * Sends a text; returns whether Smack has taken it, which it does not while it knows that it is
+     * offline.
+     */
+    public boolean send(String to, String text) throws InterruptedException {
+        try {
+            connection.sendStanza(
+                    connection
+                            .getStanzaFactory()
+                            .buildMessageStanza()
+                            .ofType(Message.Type.chat)
+                            .to(address(to))
+                            .setBody(text)
+                            .build());
+            return true;
+        } catch (SmackException.NotConnectedException offline) {
+            return false;
+        }
+    }
+
+    /** Asks to see a user's presence. */
+    public void subscribe(String name) throws Exception {
+        roster.sendSubscriptionRequest(address(name));
+    }
+
+    /** Returns how many sessions of a user are shown as there. */
+    public int sees(String name) {
+        return connection.isAuthenticated()
+                ? roster.getAvailablePresences(address(name)).size()
+                : -1;
+    }
+
+    @Override
+    public void close() {
+        ReconnectionManager.getInstanceFor(connection).disableAutomaticReconnection();
+        connection.disconnect();
+    }
+}

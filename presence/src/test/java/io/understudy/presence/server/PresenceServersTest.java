@@ -1,0 +1,446 @@
+package io.understudy.presence.server;
+
+import static io.understudy.presence.bench.PresenceBench.A;
+import static io.understudy.presence.bench.PresenceBench.ALPHA;
+import static io.understudy.presence.bench.PresenceBench.B;
+import static io.understudy.presence.bench.PresenceBench.BETA;
+import static io.understudy.presence.bench.PresenceBench.address;
+import static io.understudy.presence.bench.PresenceBench.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.unboundid.ldap.listener.InMemoryDirectoryServer;
+import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
+import com.unboundid.ldap.listener.InMemoryListenerConfig;
+import io.understudy.part.store.PartPostgres;
+import io.understudy.presence.bench.BareStream;
+import io.understudy.presence.bench.ChatSite;
+import io.understudy.presence.bench.PresenceBench;
+import io.understudy.presence.bench.SmackUser;
+import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.view.UserHome;
+import io.understudy.presence.view.UserOrder;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two real ejabberds on one database, with the test in the place of their nodes. */
+@Tag("servers")
+class PresenceServersTest {
+
+    private static final String RESUME = "<resume xmlns='urn:xmpp:sm:3' previd='%s' h='%d'/>";
+    private static final String OURS =
+            "<iq type='%s' id='u'><%s xmlns='urn:understudy:presence:0' %s/></iq>";
+    private static final String ANSWER = "<iq [^>]*id='u'[^>]*?(/>|>.*?</iq>)";
+
+    @TempDir private static Path directory;
+    private static PartPostgres postgres;
+    private static InMemoryDirectoryServer ldap;
+    private static PresenceBench bench;
+
+    @BeforeAll
+    static void start() throws Exception {
+        postgres = new PartPostgres();
+        InMemoryDirectoryServerConfig config = new InMemoryDirectoryServerConfig("dc=test");
+        config.setListenerConfigs(
+                InMemoryListenerConfig.createLDAPConfig(
+                        "plain", InetAddress.getByName("127.0.0.1"), 0, null));
+        ldap = new InMemoryDirectoryServer(config);
+        ldap.add("dn: dc=test", "objectClass: domain", "dc: test");
+        for (String name : List.of("listed-1", "listed-2")) {
+            ldap.add(
+                    "dn: uid=" + name + ",dc=test",
+                    "objectClass: inetOrgPerson",
+                    "uid: " + name,
+                    "cn: x",
+                    "sn: x",
+                    "userPassword: " + ChatSite.PASSWORD);
+        }
+        ldap.startListening();
+        bench =
+                new PresenceBench(
+                        postgres,
+                        directory,
+                        "presence.upgrade-command=echo ran >> %s/upgrades; test ! -e %<s/refuse\ndirectory.url=ldap://127.0.0.1:%d\ndirectory.base=dc=test\n"
+                                .formatted(directory, ldap.getListenPort()));
+    }
+
+    @AfterAll
+    static void end() throws Exception {
+        for (AutoCloseable one : new AutoCloseable[] {bench, ldap, postgres}) {
+            if (one != null) {
+                one.close();
+            }
+        }
+    }
+
+    @BeforeEach
+    void beginWithoutUsers() throws Exception {
+        bench.whole();
+        postgres.query("DELETE FROM understudy_presence_user");
+        until(
+                "no session is left",
+                () ->
+                        counters(ALPHA).equals(List.of(0, 0))
+                                && counters(BETA).equals(List.of(0, 0)));
+    }
+
+    private static List<Integer> counters(String node) throws Exception {
+        Map<String, Integer> counters = bench.server(node).counters();
+        return List.of(
+                counters.get("JsmSessionsClient"), counters.get("JsmSessionsClientInactive"));
+    }
+
+    private static BareStream present(String name, String place) throws Exception {
+        BareStream stream = bench.authenticated(name, place);
+        stream.open();
+        stream.ask("<presence/>", "<presence ");
+        return stream;
+    }
+
+    private static List<Long> homed() throws Exception {
+        return bench.state().homes().stream().map(UserHome::users).toList();
+    }
+
+    @Test
+    void homesStayEvenAsUsersComeAndGoAndAChosenHomeIsKept() throws Exception {
+        bench.add("chosen", B);
+        String table =
+                IntStream.range(0, 9)
+                        .mapToObj(i -> "Ｕser" + i + "@chat.test,password-" + i + "\n")
+                        .collect(Collectors.joining("", "用户名,密码\n", ""));
+        assertEquals(0, bench.ask("POST", "imports?kind=users", table).get("id").asInt());
+        assertEquals(List.of(0L, 1L), homed(), "a preview changes nothing");
+        long id = bench.ask("POST", "imports?kind=users&who=test", table).get("id").asLong();
+        assertEquals(List.of(5L, 5L), homed());
+        assertEquals(
+                9, bench.ask("POST", "imports?kind=users&who=test", table).get("same").asInt());
+        try (BareStream stream = new BareStream(bench.site, address(A), bench.port)) {
+            assertFalse(stream.authenticate("user3", "password-4"));
+            assertTrue(stream.authenticate("user3", "password-3"));
+        }
+        for (JsonNode name : bench.ask("GET", "users?limit=4&home=" + A, "").findValues("name")) {
+            bench.ask("DELETE", "users/" + name.asText(), "");
+        }
+        assertEquals(List.of(3L, 3L), homed());
+        bench.ask("DELETE", "imports/" + id, "");
+        assertEquals(List.of(0L, 1L), homed());
+    }
+
+    @Test
+    void aWrongUserIsRefusedWithItsCause() throws Exception {
+        bench.add("there", "");
+        Map<String, UserOrder> wrong =
+                Map.of(
+                        "there presence-user-there", new UserOrder(ChatSite.PASSWORD, null),
+                        "a%20b NO_USER_NAME", new UserOrder(ChatSite.PASSWORD, null),
+                        "x@other.test NO_USER_NAME", new UserOrder(ChatSite.PASSWORD, null),
+                        "new TOO_SHORT", new UserOrder("short", null),
+                        "new UNKNOWN", new UserOrder(ChatSite.PASSWORD, "nowhere"));
+        for (Map.Entry<String, UserOrder> one : wrong.entrySet()) {
+            String[] words = one.getKey().split(" ", 2);
+            String answer = bench.answer("POST", "users/" + words[0], one.getValue()).body();
+            assertTrue(answer.contains(words[1]), answer);
+        }
+        assertEquals(1, bench.ask("GET", "users", "").get("total").asInt());
+    }
+
+    @Test
+    void aUserOfTheDirectoryGetsAHomeWithTheFirstLoginOrMessage() throws Exception {
+        try (BareStream first = present("listed-1", A)) {
+            first.message("listed-2", "1", "welcome");
+            assertEquals(List.of(1L, 1L), homed());
+            try (BareStream second = present("listed-2", B)) {
+                assertEquals("welcome", second.nextText());
+            }
+            first.message("unlisted", "2", "lost");
+            assertTrue(first.heard().contains("<service-unavailable"), first.heard());
+        }
+    }
+
+    @Test
+    void aSessionEndsWithItsUsersPasswordAndARemovedUserLeavesNoContact() throws Exception {
+        bench.add("one", A);
+        bench.add("other", B);
+        try (SmackUser other = new SmackUser(bench.site, "other", address(B), bench.port);
+                BareStream one = present("one", A)) {
+            one.ask("<presence type='subscribe' to='other@chat.test'/>", "from='other@chat.test/");
+            assertEquals(
+                    "2",
+                    postgres.query(
+                            "SELECT count(*) FROM rosterusers WHERE username IN ('one', 'other')"));
+            bench.ask("PUT", "users/one", new UserOrder("another password", null));
+            one.await("<not-authorized");
+            bench.ask("DELETE", "users/one", "");
+            assertEquals(
+                    "0",
+                    postgres.query(
+                            "SELECT count(*) FROM rosterusers WHERE username IN ('one', 'other')"));
+            assertEquals(0, other.sees("one"));
+        }
+    }
+
+    @Test
+    void afterAKillEachMessageComesOnceAndAUserWhoStaysAwayIsShownAsGone() throws Exception {
+        for (String name : List.of("writer", "reader", "silent")) {
+            bench.add(name, A);
+        }
+        bench.add("watcher", B);
+        String written;
+        String read;
+        long handled;
+        try (SmackUser watcher = new SmackUser(bench.site, "watcher", address(B), bench.port)) {
+            try (BareStream writer = bench.authenticated("writer", A);
+                    BareStream reader = bench.authenticated("reader", A);
+                    BareStream silent = present("silent", A)) {
+                watcher.subscribe("silent");
+                silent.await("type='subscribe'");
+                silent.say("<presence type='subscribed' to='watcher@chat.test'/>");
+                until("the watcher sees across the link", () -> watcher.sees("silent") == 1);
+                written = writer.open();
+                read = reader.open();
+                writer.message("reader", "m1", "while away: 你好 'x' \\");
+                reader.say("<presence/>");
+                assertEquals("while away: 你好 &apos;x&apos; \\", reader.nextText());
+                handled = reader.handled();
+                writer.message("reader", "m2", "sent, not read");
+                reader.nextText();
+                bench.kill(ALPHA);
+            }
+            bench.serve(BETA, A);
+            bench.add("added-meanwhile", "");
+            try (BareStream writer = bench.authenticated("writer", A);
+                    BareStream reader = bench.authenticated("reader", A)) {
+                writer.ask(RESUME.formatted(written, 0), "<failed");
+                writer.open();
+                writer.message("reader", "m2", "sent, not read");
+                writer.message("reader", "m3", "the last");
+                reader.ask(RESUME.formatted(read, handled), "<failed");
+                reader.open();
+                reader.say("<presence/>");
+                assertEquals(
+                        List.of("sent, not read", "the last"),
+                        List.of(reader.nextText(), reader.nextText()));
+                reader.say("<a xmlns='urn:xmpp:sm:3' h='" + reader.handled() + "'/>");
+                until("no message waits", () -> bench.state().waiting() == 0);
+            }
+            until("the silent one is shown as gone", () -> watcher.sees("silent") == 0);
+        }
+    }
+
+    @Test
+    void aStreamThatIsResumedAtItsServerGoesOnWithoutARepetition() throws Exception {
+        bench.add("writer", B);
+        bench.add("reader", A);
+        try (BareStream writer = present("writer", B)) {
+            String resume;
+            try (BareStream reader = bench.authenticated("reader", A)) {
+                String stream = reader.open();
+                reader.say("<presence/>");
+                writer.message("reader", "1", "read");
+                reader.nextText();
+                resume = RESUME.formatted(stream, reader.handled());
+                writer.message("reader", "2", "on its way");
+                reader.nextText();
+            }
+            writer.message("reader", "3", "meanwhile");
+            try (BareStream reader = bench.authenticated("reader", A)) {
+                reader.ask(resume, "<resumed");
+                writer.message("reader", "3", "meanwhile");
+                writer.message("reader", "4", "the last");
+                assertEquals(
+                        List.of("on its way", "meanwhile", "meanwhile", "the last"),
+                        List.of(
+                                reader.nextText(),
+                                reader.nextText(),
+                                reader.nextText(),
+                                reader.nextText()),
+                        "what is sent twice on one stream is meant twice");
+            }
+        }
+    }
+
+    @Test
+    void withoutTheDatabaseALoginAndAMessageWaitAndAreNotRefused() throws Exception {
+        bench.add("writer", A);
+        bench.add("late", A);
+        ExecutorService threads = Executors.newFixedThreadPool(2);
+        try (BareStream writer = present("writer", A);
+                ServerSocket mute = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            bench.tell(ALPHA, "127.0.0.1:" + mute.getLocalPort());
+            mute.accept().close();
+            Future<BareStream> login = threads.submit(() -> present("late", A));
+            Future<Boolean> sending =
+                    threads.submit(
+                            () -> {
+                                writer.message("late", "1", "kept first");
+                                return true;
+                            });
+            assertThrows(TimeoutException.class, () -> sending.get(2, TimeUnit.SECONDS));
+            assertFalse(login.isDone());
+            bench.tell(ALPHA, postgres.place().addresses());
+            assertTrue(sending.get());
+            try (BareStream late = login.get()) {
+                assertEquals("kept first", late.nextText());
+            }
+        } finally {
+            bench.tell(ALPHA, postgres.place().addresses());
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void aFullMailboxRefusesTheNextMessage() throws Exception {
+        bench.add("writer", A);
+        bench.add("away", B);
+        postgres.query(
+                "SELECT count(understudy_presence_post(n::text, 'away', '', '', '', '', false, 1000)) FROM generate_series(1, 999) n");
+        try (BareStream writer = present("writer", A)) {
+            writer.message("away", "1", "fits");
+            assertFalse(writer.heard().contains("error"), writer.heard());
+            writer.message("away", "2", "does not");
+            assertTrue(writer.heard().contains("<resource-constraint"), writer.heard());
+        }
+        assertEquals(1000, bench.state().waiting());
+    }
+
+    @Test
+    void anInactiveSessionGetsNothingUntilItAppearsAndEndsWhenDualRegistrationIsTurnedOff()
+            throws Exception {
+        bench.add("dual", A);
+        bench.add("writer", B);
+        try (BareStream writer = present("writer", B);
+                BareStream active = bench.authenticated("dual", A);
+                BareStream inactive = bench.authenticated("dual", BETA);
+                BareStream third = bench.authenticated("writer", ALPHA)) {
+            String stream = active.open();
+            String home = active.ask("<presence/>" + OURS.formatted("get", "home", ""), ANSWER);
+            for (String told :
+                    List.of(
+                            "host='" + address(A),
+                            "backup='" + address(BETA),
+                            "dual='true'",
+                            "relogin-most='1000'")) {
+                assertTrue(home.contains(told), home);
+            }
+            for (BareStream one : List.of(inactive, third)) {
+                one.open();
+                assertTrue(
+                        one.ask(OURS.formatted("set", "inactive", ""), ANSWER)
+                                .contains("type='result'"));
+            }
+            until(
+                    "each server has one of each",
+                    () ->
+                            counters(ALPHA).equals(List.of(1, 1))
+                                    && counters(BETA).equals(List.of(1, 1)));
+            writer.message("dual", "1", "first");
+            assertEquals("first", active.nextText());
+            inactive.ask(
+                    OURS.formatted(
+                            "set",
+                            "activate",
+                            "previd='" + stream + "' h='" + active.handled() + "'"),
+                    ANSWER);
+            inactive.say("<presence/>");
+            writer.message("dual", "2", "second");
+            assertEquals("second", inactive.nextText());
+            assertFalse(inactive.heard().contains("first"));
+
+            assertFalse(bench.ask("PUT", "dual?on=false", "").get("dualRegistration").asBoolean());
+            third.await("<policy-violation");
+            until(
+                    "only active ones are left",
+                    () ->
+                            counters(ALPHA).equals(List.of(0, 0))
+                                    && counters(BETA).equals(List.of(2, 0)));
+            try (BareStream refused = bench.authenticated("writer", ALPHA)) {
+                refused.open();
+                assertTrue(
+                        refused.ask(OURS.formatted("set", "inactive", ""), ANSWER)
+                                .contains("<not-allowed"));
+            }
+        } finally {
+            bench.ask("PUT", "dual?on=true", "");
+            until(
+                    "the servers know it",
+                    () -> {
+                        try (BareStream asking = present("writer", ALPHA)) {
+                            return asking.ask(OURS.formatted("get", "home", ""), ANSWER)
+                                    .contains("dual='true'");
+                        }
+                    });
+        }
+    }
+
+    @Test
+    void usersGoAheadOfTheirHomeAndOneWhoComesBackIsCutOnlyWithTheAddress() throws Exception {
+        bench.add("mover", A);
+        bench.add("stayer", B);
+        try (BareStream mover = present("mover", A);
+                BareStream guest = present("stayer", ALPHA)) {
+            until("all have gone ahead", () -> bench.say(ALPHA, A, ServedHomes.Stage.LEAVES));
+            assertTrue(
+                    mover.await("<see-other-host.*?</").contains(address(BETA) + ":" + bench.port));
+            try (BareStream back = present("mover", A)) {
+                assertTrue(bench.say(ALPHA, A, ServedHomes.Stage.LEAVES));
+                back.message("stayer", "1", "still here");
+                assertEquals("still here", guest.nextText());
+                assertTrue(bench.say(ALPHA, A, ServedHomes.Stage.LEFT));
+                back.await("<reset");
+            }
+            assertThrows(ConnectException.class, () -> present("mover", A));
+            bench.ask("POST", "homecoming", "");
+            assertTrue(guest.await("<see-other-host.*?</").contains(address(B) + ":"));
+        }
+    }
+
+    @Test
+    void onlyAnEmptiedServerIsUpgradedAndACommandThatFailsIsTold() throws Exception {
+        bench.add("guest", A);
+        try (BareStream guest = present("guest", BETA)) {
+            assertTrue(
+                    bench.answer("POST", "upgrade/beta", "")
+                            .body()
+                            .contains("presence-not-drained"));
+            bench.say(BETA, B, ServedHomes.Stage.LEFT);
+            bench.ask("PUT", "drain/beta?on=true", "");
+            assertTrue(
+                    bench.answer("PUT", "drain/alpha?on=true", "")
+                            .body()
+                            .contains("presence-last-server"));
+            guest.await("<see-other-host");
+            Files.createFile(directory.resolve("refuse"));
+            until(
+                    "the upgrade is taken",
+                    () -> bench.answer("POST", "upgrade/beta", "").statusCode() == 200);
+            until("it has ended", () -> bench.server(BETA).works());
+            assertEquals(
+                    "the upgrade command ended with status 1; see the service's log",
+                    bench.server(BETA).upgradeTrouble());
+            assertEquals(List.of("ran"), Files.readAllLines(directory.resolve("upgrades")));
+        } finally {
+            bench.ask("PUT", "drain/beta?on=false", "");
+        }
+    }
+}

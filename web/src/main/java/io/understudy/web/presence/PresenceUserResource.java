@@ -1,0 +1,159 @@
+package io.understudy.web.presence;
+
+import io.understudy.node.face.RefusedException;
+import io.understudy.part.view.PastImport;
+import io.understudy.part.view.SheetReport;
+import io.understudy.presence.view.PresenceUser;
+import io.understudy.presence.view.PresenceUsers;
+import io.understudy.presence.view.UserOrder;
+import io.understudy.web.json.TakesFile;
+import io.understudy.web.part.PartPath;
+import io.understudy.web.part.PartSheets;
+import io.understudy.web.problem.Malformed;
+import io.understudy.web.security.Caller;
+import io.understudy.web.security.Needs;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.SecurityContext;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** The users of the presence servers, one by one and as tables. */
+@Path("presence")
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
+public class PresenceUserResource {
+
+    private static final int LARGEST = 16 << 20;
+
+    @Inject private PresencePart part;
+    @Context private SecurityContext caller;
+    @Context private HttpServletRequest request;
+
+    /** Returns users. */
+    @GET
+    @Path("users")
+    @Needs(PresencePart.USERS)
+    @Operation(summary = "Users of the presence servers by name; 'next' goes on as 'after'")
+    public PresenceUsers users(
+            @Parameter(description = "In the name") @QueryParam("text") String text,
+            @Parameter(description = "An instance") @QueryParam("home") String home,
+            @QueryParam("after") String after,
+            @Parameter(description = "At most so many, 1 to 500, usually 50") @QueryParam("limit")
+                    String limit)
+            throws RefusedException {
+        return part.ask(
+                "GET",
+                PartPath.of(
+                        "users",
+                        "text",
+                        text,
+                        "home",
+                        home,
+                        "after",
+                        after,
+                        "limit",
+                        PartPath.limit(limit)),
+                null,
+                PresenceUsers.class);
+    }
+
+    /** Adds a user. */
+    @POST
+    @Path("users/{name}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Needs(PresencePart.CHANGE)
+    @Operation(summary = "Add a user of the presence servers; without 'home' one is chosen")
+    public PresenceUser add(@PathParam("name") String name, UserOrder order)
+            throws RefusedException {
+        return part.ask("POST", "users/" + PartPath.word(name), order, PresenceUser.class);
+    }
+
+    /** Changes a user. */
+    @PUT
+    @Path("users/{name}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Needs(PresencePart.CHANGE)
+    @Operation(
+            summary =
+                    "Give a user another password, which ends the user's sessions, or another home")
+    public PresenceUser change(@PathParam("name") String name, UserOrder order)
+            throws RefusedException {
+        return part.ask("PUT", "users/" + PartPath.word(name), order, PresenceUser.class);
+    }
+
+    /** Removes a user. */
+    @DELETE
+    @Path("users/{name}")
+    @Needs(PresencePart.CHANGE)
+    @Operation(summary = "Remove a user with contacts and waiting messages")
+    public Map<String, String> remove(@PathParam("name") String name) throws RefusedException {
+        part.ask("DELETE", "users/" + PartPath.word(name), null, Map.class);
+        return Map.of("name", name);
+    }
+
+    /** Returns all users. */
+    @GET
+    @Path("table")
+    @Produces("text/csv;charset=UTF-8")
+    @Needs(PresencePart.CHANGE)
+    @Operation(summary = "All users with their homes' addresses as CSV; the export is recorded")
+    public String table() throws RefusedException {
+        return part.ask("GET", "table", null, String.class);
+    }
+
+    /** Says what a spreadsheet would change, or brings it in. */
+    @POST
+    @Path("imports")
+    @Consumes(MediaType.APPLICATION_OCTET_STREAM)
+    @TakesFile(LARGEST)
+    @Needs(PresencePart.CHANGE)
+    @Operation(summary = "Bring up to 10,000 users from CSV or .xlsx, all or none")
+    public SheetReport bring(
+            InputStream file,
+            @Parameter(description = "true: only say what would change") @QueryParam("dryRun")
+                    String dryRun,
+            @Parameter(description = "Like GB18030; left out: found out") @QueryParam("encoding")
+                    String encoding,
+            @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language)
+            throws RefusedException {
+        String who = Malformed.flag("dryRun", dryRun) ? "" : Caller.of(caller).getName();
+        return PartSheets.bring(part::ask, "users", file, encoding, language, who, request);
+    }
+
+    /** Returns the last imports. */
+    @GET
+    @Path("imports")
+    @Needs(PresencePart.CHANGE)
+    @Operation(summary = "The last 20 imports of users of the presence servers, the newest first")
+    public List<PastImport> past() throws RefusedException {
+        return List.of(part.ask("GET", "imports", null, PastImport[].class));
+    }
+
+    /** Takes an import back. */
+    @DELETE
+    @Path("imports/{id}")
+    @Needs(PresencePart.CHANGE)
+    @Operation(
+            summary = "Undo an import of users of the presence servers; those changed since stay")
+    public PastImport undo(@PathParam("id") long id) throws RefusedException {
+        return PartSheets.undo(part::ask, id, request);
+    }
+}

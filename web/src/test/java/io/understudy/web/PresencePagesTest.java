@@ -1,0 +1,70 @@
+package io.understudy.web;
+
+import static io.understudy.presence.bench.PresenceBench.A;
+import static io.understudy.presence.bench.PresenceBench.ALPHA;
+import static io.understudy.presence.bench.PresenceBench.BETA;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.understudy.part.store.PartPostgres;
+import io.understudy.presence.bench.BareStream;
+import io.understudy.presence.bench.ChatSite;
+import io.understudy.presence.bench.PresenceBench;
+import io.understudy.web.browser.Browser;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console's pages of presence, with two real servers behind them. */
+@Tag("servers")
+class PresencePagesTest {
+
+    @TempDir private Path data;
+
+    private static void shows(Browser browser, String text) {
+        browser.until("document.body?.innerText.includes('%s')".formatted(text));
+    }
+
+    @Test
+    void anAdministratorAddsAUserFindsThemAtTheOtherNodeAndSendsThemHome() throws Exception {
+        try (PartPostgres postgres = new PartPostgres();
+                PresenceBench bench = new PresenceBench(postgres, data, "");
+                OpenConsole console = OpenConsole.in(data)) {
+            Browser browser = console.browser();
+            browser.click("#chat-users");
+            browser.click("[data-what=add]");
+            browser.type("Night.Shift");
+            browser.press(Browser.Key.ENTER);
+            browser.until("document.getElementById('ask-problem').innerText.includes('password')");
+            browser.value(
+                    "document.getElementById('ask-password').value = '%s'"
+                            .formatted(ChatSite.PASSWORD));
+            browser.press(Browser.Key.ENTER);
+            shows(browser, "night.shift@chat.test");
+            browser.look("presence-users");
+            String audit = console.server().get("/audit").body();
+            assertTrue(
+                    audit.contains("presence/users/Night.Shift")
+                            && !audit.contains(ChatSite.PASSWORD),
+                    audit);
+
+            browser.click("#presence");
+            shows(browser, "at home on " + ALPHA);
+            try (BareStream astray = bench.authenticated("night.shift", BETA)) {
+                astray.open();
+                shows(browser, BETA + ": 1");
+                browser.look("presence");
+                browser.click("[data-what=send-home]");
+                browser.click("#ask button.main");
+                assertTrue(astray.await("<see-other-host.*?</").contains(PresenceBench.address(A)));
+            }
+            browser.click("[data-what=dual]");
+            shows(browser, "after a failover every client logs in again");
+            browser.click("[data-what=drain][data-id=beta]");
+            browser.click("#ask button.main");
+            browser.click("[data-what=drain][data-id=alpha]");
+            browser.click("#ask button.main");
+            shows(browser, "no other presence server takes users");
+        }
+    }
+}
