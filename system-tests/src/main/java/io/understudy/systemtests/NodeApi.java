@@ -266,7 +266,10 @@ public final class NodeApi {
 
     /** Returns the metrics as Prometheus reads them. */
     public String metrics() throws IOException {
-        return send("GET", "/metrics", null, Duration.ofSeconds(10)).body();
+        return send(request("/metrics", Duration.ofSeconds(10))
+                        .setHeader("Accept", "text/plain")
+                        .build())
+                .body();
     }
 
     /** Asks as a load balancer does, without a token: does this node serve the instance? */

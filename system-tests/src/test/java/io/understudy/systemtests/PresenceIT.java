@@ -1,6 +1,7 @@
 package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -252,6 +253,15 @@ class PresenceIT {
             awaitHeard("after " + what);
             lines.cancel(false);
             writing.submit(() -> null).get();
+            String last = "line " + written.get();
+            until(
+                    "the last lines are acknowledged",
+                    () ->
+                            Stream.of(
+                                            smack.acknowledged,
+                                            watcher.acknowledged,
+                                            script.after("acknowledged"))
+                                    .allMatch(all -> all.contains(last)));
             awaitPresence();
             once(what + ", at the script", smack.acknowledged, () -> script.after("got"));
             once(what + ", at Smack", script.after("acknowledged"), () -> smack.received);
@@ -322,6 +332,16 @@ class PresenceIT {
                 state ->
                         state.servers().stream()
                                 .allMatch(one -> one.works() && one.report().linked()));
+        Path files = cluster.layout().data(BETA);
+        String log =
+                Files.readString(files.resolve("logs/play-presence.log"))
+                        + Files.readString(files.resolve("presence/own/ejabberd.log"));
+        for (String secret :
+                List.of(
+                        "<body>",
+                        Files.readString(cluster.layout().databasePassword(BETA)).strip())) {
+            assertFalse(log.contains(secret), "the log has a message or the database's password");
+        }
         chat.through("the fallback", () -> command("fallback", FIRST));
         await(
                 ALPHA,

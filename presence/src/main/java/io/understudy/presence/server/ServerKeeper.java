@@ -12,7 +12,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,8 +32,7 @@ final class ServerKeeper implements Closeable {
     private final ReentrantLock ordering = new ReentrantLock();
     private volatile Optional<Ejabberd> server = Optional.empty();
     private volatile Optional<Booked> booked = Optional.empty();
-    private volatile ServerStanding standing =
-            ServerStanding.down(ServerReport.State.STARTING, "", List.of());
+    private volatile ServerStanding standing = ServerStanding.down(ServerReport.State.STARTING, "");
     private volatile Upgraded upgraded = new Upgraded(0, "");
     private ServerOrders orders;
     private long nextStart;
@@ -142,7 +140,7 @@ final class ServerKeeper implements Closeable {
         if (!why.equals(standing.report().trouble())) {
             LOG.log(System.Logger.Level.WARNING, "{0}; it is started again", why);
         }
-        standing = ServerStanding.down(ServerReport.State.BROKEN, why, served.served());
+        standing = ServerStanding.down(ServerReport.State.BROKEN, why);
     }
 
     /**
@@ -150,7 +148,7 @@ final class ServerKeeper implements Closeable {
      * started.
      */
     private String upgrade() throws InterruptedException {
-        standing = ServerStanding.down(ServerReport.State.UPGRADING, "", List.of());
+        standing = ServerStanding.down(ServerReport.State.UPGRADING, "");
         close();
         String trouble = "";
         try {

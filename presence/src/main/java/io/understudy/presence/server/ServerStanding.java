@@ -13,8 +13,9 @@ import java.util.Set;
 record ServerStanding(ServerReport report, Set<String> emptied) {
 
     /** Returns that of a server which does not run. */
-    static ServerStanding down(ServerReport.State state, String trouble, List<String> serves) {
+    static ServerStanding down(ServerReport.State state, String trouble) {
         return new ServerStanding(
-                new ServerReport(state, "", trouble, false, serves, SessionCount.NONE), Set.of());
+                new ServerReport(state, "", trouble, false, List.of(), SessionCount.NONE),
+                Set.of());
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param trouble why it is broken; else empty
  * @param linked whether it reaches the other node's server
- * @param serves the homes whose instances its node serves
+ * @param serves the homes whose users it has taken
  * @param sessions its sessions now
  */
 public record ServerReport(

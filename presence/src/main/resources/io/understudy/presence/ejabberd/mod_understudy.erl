@@ -3,11 +3,12 @@
 -behaviour(gen_mod).
 
 -export([start/2, stop/1, depends/2, mod_options/1, mod_doc/0]).
--export([host/0, keep/2, told/1]).
+-export([host/0, keep/2, told/1, discreet/2]).
 
 start(Host, _Options) ->
     %% Each connection would tell of each try; the presence service says it once.
     logger:set_module_level(ejabberd_sql, error),
+    logger:add_primary_filter(?MODULE, {fun ?MODULE:discreet/2, none}),
     understudy_homes:start(Host),
     understudy_mailbox:start(Host),
     understudy_link:start(),
@@ -29,10 +30,27 @@ keep(Name, Loop) ->
     register(Name, spawn(fun() ->
         try Loop()
         catch Class:Why:Stack ->
-            io:format(standard_error, "~s has failed: ~P~n", [Name, {Class, Why, Stack}, 30])
+            io:format(standard_error, "~s has failed: ~0P~n", [Name, bare({Class, Why, Stack}), 40])
         end,
         erlang:halt(1)
     end)).
 
 %% The presence service's last word; undefined before its first.
 told(Key) -> maps:get(Key, persistent_term:get(understudy_told, #{}), undefined).
+
+%% The report of a crash quotes all that the process had: messages, and the database's password.
+discreet(#{msg := {report, Report}} = Event, _) when is_map(Report) ->
+    Event#{msg => {"~0P", [bare(maps:get(label, Report, report)), 20]}};
+discreet(#{msg := {"** " ++ _, [_ | _] = Values}} = Event, _) ->
+    Event#{msg => {"A process has ended: ~0P", [bare([hd(Values), lists:last(Values)]), 20]}};
+discreet(#{msg := {"Hook " ++ _, [Hook, Module, Function | _]}} = Event, _) ->
+    Event#{msg => {"The hook ~p has failed in ~p:~p", [Hook, Module, Function]}};
+discreet(Event, _) ->
+    Event.
+
+%% Returns a term with its names and shape, and without its texts.
+bare(Term) when is_atom(Term); is_pid(Term) -> Term;
+bare(Term) when is_tuple(Term) -> list_to_tuple([bare(One) || One <- tuple_to_list(Term)]);
+bare([First | Rest]) when not is_integer(First) -> [bare(First) | bare(Rest)];
+bare([]) -> [];
+bare(_) -> '_'.

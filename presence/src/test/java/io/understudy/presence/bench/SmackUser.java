@@ -20,6 +20,11 @@ import org.jxmpp.jid.impl.JidCreate;
 /** A user with the library Smack as it comes: it connects again and repeats messages by itself. */
 public final class SmackUser implements AutoCloseable {
 
+    static {
+        // One of its assertions fails for every attribute of an element that it does not know.
+        SmackUser.class.getClassLoader().setPackageAssertionStatus("org.jivesoftware", false);
+    }
+
     /** The texts that have come, in their order. */
     public final List<String> received = new CopyOnWriteArrayList<>();
 
@@ -63,11 +68,12 @@ public final class SmackUser implements AutoCloseable {
         return JidCreate.bareFromOrThrowUnchecked(name + "@" + ChatSite.DOMAIN);
     }
 
-    /**
-     * Sends a text; returns whether Smack has taken it, which it does not while it knows that it is
-     * offline.
-     */
+    /** Sends a text; returns false while it is offline. */
     public boolean send(String to, String text) throws InterruptedException {
+        // Smack would write it into the next stream's negotiation.
+        if (!connection.isAuthenticated()) {
+            return false;
+        }
         try {
             connection.sendStanza(
                     connection
