@@ -83,11 +83,11 @@
     - "[0].instances[0].services[0].name is missing: add a line name: web"
 - at: 0.instances.0.services.0.kind
   says:
-    - "[0].instances[0].services[0].kind is missing: add a line kind: one of process, systemd, ocf, probe"
+    - "[0].instances[0].services[0].kind is missing: add a line kind: one of process, systemd, ocf, probe, users"
 - at: 0.instances.0.services.0.kind
   write: docker
   says:
-    - "[0].instances[0].services[0].kind is 'docker', which is not known: write one of process, systemd, ocf, probe"
+    - "[0].instances[0].services[0].kind is 'docker', which is not known: write one of process, systemd, ocf, probe, users"
 - at: 0.instances.0.services.2.unit
   write: web
   says:
@@ -247,7 +247,7 @@
 - at: 0.instances.0.services.1.restarts
   write: 1
   says:
-    - "[0].instances[0].services[1].restarts has no meaning for kind: probe: remove it, or write kind: one of process, systemd, ocf"
+    - "[0].instances[0].services[1].restarts has no meaning for kind: probe: remove it, or write kind: one of process, systemd, ocf, users"
 - at: 0.instances.0.services.0.unit
   write: web.service
   says:

@@ -34,6 +34,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,7 +70,9 @@ class PresenceIT {
     private static final String ALPHA = Layout.ALPHA;
     private static final String BETA = Layout.BETA;
 
-    @TempDir private Path directory;
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
     private final Deque<AutoCloseable> clients = new ArrayDeque<>();
     private Cluster cluster;
     private ChatSite site;
@@ -105,6 +109,7 @@ class PresenceIT {
                                         "presence",
                                         settings)
                                 .replace("active-standby", "balanced")
+                                .replace("timers: fast", "timers: { stop-limit: 4m }")
                                 .replace("    databases:\n", users + "    databases:\n")
                         + "  - name: "
                         + SECOND
@@ -247,7 +252,7 @@ class PresenceIT {
 
         /** They chat while something happens, until each has been heard after it. */
         private void through(String what, Executable happening) throws Throwable {
-            lines = writing.scheduleWithFixedDelay(this::write, 0, 40, TimeUnit.MILLISECONDS);
+            lines = writing.scheduleWithFixedDelay(this::write, 0, 100, TimeUnit.MILLISECONDS);
             awaitHeard("before " + what);
             happening.execute();
             awaitHeard("after " + what);
@@ -273,7 +278,7 @@ class PresenceIT {
         }
 
         private void awaitHeard(String when) throws Exception {
-            int later = written.get() + 10;
+            int later = written.get() + 5;
             Predicate<List<String>> heard =
                     texts ->
                             texts.stream()
@@ -560,24 +565,28 @@ class PresenceIT {
             String what, ChatCrowd crowd, int all, IntSupplier count, Strike strike)
             throws IOException {
         long began = System.nanoTime();
+        AtomicInteger fewest = new AtomicInteger(Integer.MAX_VALUE);
+        IntPredicate reached =
+                wanted -> {
+                    fewest.accumulateAndGet(crowd.served(), Math::min);
+                    return count.getAsInt() >= wanted;
+                };
         strike.make();
         Await.until(
                 what + ": half are served",
                 CROWD_LIMIT,
                 crowd::toString,
-                () -> count.getAsInt() >= all / 2);
+                () -> reached.test(all / 2));
         long half = System.nanoTime();
         Await.until(
-                what + ": all are served",
-                CROWD_LIMIT,
-                crowd::toString,
-                () -> count.getAsInt() >= all);
+                what + ": all are served", CROWD_LIMIT, crowd::toString, () -> reached.test(all));
         System.out.printf(
                 Locale.ROOT,
-                "presence: %s: half of %d after %.1f s, all after %.1f s%n",
+                "presence: %s: half of %d after %.1f s, all after %.1f s; served at the least: %d%n",
                 what,
                 all,
                 (half - began) / 1e9,
-                (System.nanoTime() - began) / 1e9);
+                (System.nanoTime() - began) / 1e9,
+                fewest.get());
     }
 }

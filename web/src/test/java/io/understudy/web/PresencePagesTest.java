@@ -62,6 +62,7 @@ class PresencePagesTest {
             shows(browser, "after a failover every client logs in again");
             browser.click("[data-what=drain][data-id=beta]");
             browser.click("#ask button.main");
+            shows(browser, "Use again");
             browser.click("[data-what=drain][data-id=alpha]");
             browser.click("#ask button.main");
             shows(browser, "no other presence server takes users");

@@ -33,6 +33,9 @@ final class ServerUpgrade {
             Pattern.compile("\\[(PEER_NOT_IN_SYNC|PEER_NOT_ABLE|BUSY)]");
     private static final Duration MOVE_LIMIT = Duration.ofMinutes(3);
 
+    /** Longer than the longest {@code stop-limit}, which waves may take. */
+    private static final Duration WAVES_LIMIT = Duration.ofMinutes(65);
+
     /** A client that knows only this node's own address comes back each time. */
     private static final Duration STRAGGLERS = Duration.ofSeconds(5);
 
@@ -117,6 +120,8 @@ final class ServerUpgrade {
                         .toList();
         own.stream().filter(home -> !here.contains(home)).forEach(this::move);
         await(node, MOVE_LIMIT, one -> one.report().serves().containsAll(own));
+        // The last wave is counted by then.
+        LockSupport.parkNanos(ASK_AGAIN.toNanos());
         return client.get(UserCommands.PRESENCE);
     }
 
@@ -124,9 +129,9 @@ final class ServerUpgrade {
     private void move(String instance) {
         say("users.moving", instance);
         long end = System.nanoTime() + MOVE_LIMIT.toNanos();
-        for (Optional<String> refused = tryMove(instance, end);
+        for (Optional<String> refused = tryMove(instance);
                 refused.isPresent();
-                refused = tryMove(instance, end)) {
+                refused = tryMove(instance)) {
             if (!PASSING.matcher(refused.get()).find() || System.nanoTime() - end > 0) {
                 throw console.failure(ExitCode.FAILED, "users.not-moved", instance, refused.get());
             }
@@ -135,7 +140,8 @@ final class ServerUpgrade {
     }
 
     /** Returns why it has not moved, with the code of that. */
-    private Optional<String> tryMove(String instance, long end) {
+    private Optional<String> tryMove(String instance) {
+        long end = System.nanoTime() + WAVES_LIMIT.toNanos();
         JsonNode answer;
         try {
             answer =
@@ -146,16 +152,36 @@ final class ServerUpgrade {
             return Optional.of(refusal.getMessage());
         }
         OperationView operation = client.as(answer, OperationView.class);
+        long nextWord = System.nanoTime() + ASK_AGAIN.toNanos();
         while (operation.state().equals("RUNNING") && System.nanoTime() - end < 0) {
             pause();
             operation =
                     client.as(
                             client.get(RestPath.ofOperation(operation.id())), OperationView.class);
+            if (System.nanoTime() - nextWord > 0) {
+                nextWord = System.nanoTime() + ASK_AGAIN.toNanos();
+                sayGoing();
+            }
         }
         String code = operation.code() == null ? "" : " [" + operation.code() + "]";
         return operation.state().equals("DONE")
                 ? Optional.empty()
                 : Optional.of(operation.words().message() + code);
+    }
+
+    private void sayGoing() {
+        try {
+            state().servers().stream()
+                    .filter(one -> one.report().sessions().going() > 0)
+                    .forEach(
+                            one ->
+                                    say(
+                                            "users.sessions-left",
+                                            one.node(),
+                                            one.report().sessions().going()));
+        } catch (Failure databaseMoves) {
+            // The operation says how it ends.
+        }
     }
 
     private PresenceServer await(String node, Duration limit, Predicate<PresenceServer> wanted) {

@@ -320,7 +320,7 @@ class ModesTest {
         b.failure = StepOutcome.USERS_NOT_TAKEN;
         b.start();
         b.advance(Duration.ofSeconds(5));
-        assertEquals(Optional.of(expected), b.situation.degraded());
+        assertEquals(expected, b.turn().reason());
     }
 
     @Test

@@ -88,14 +88,18 @@ final class ServerOrders {
         if (booked.isPresent() && heard.linked()) {
             markWished(booked.get(), serves);
         }
-        if (going > 0 && now - waveAt >= 0) {
-            int most =
-                    Waves.size(
-                            going,
-                            settings.loginsPerSecond(),
-                            leaving.values().stream().min(Comparator.naturalOrder()));
+        if (going > 0 && heard.linked() && now - waveAt >= 0) {
+            int least =
+                    Waves.least(going, leaving.values().stream().min(Comparator.naturalOrder()));
             going =
-                    server.order("wave", Map.of("most", heard.linked() ? most : 0), Going.class)
+                    server.order(
+                                    "wave",
+                                    Map.of(
+                                            "least",
+                                            least,
+                                            "most",
+                                            Waves.most(settings.loginsPerSecond())),
+                                    Going.class)
                             .going();
             waveAt = now + Waves.PAUSE.toNanos();
         }

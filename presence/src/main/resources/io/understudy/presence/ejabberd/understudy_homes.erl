@@ -2,8 +2,8 @@
 %% inactive for dual registration, and sent to another server in waves.
 -module(understudy_homes).
 
--export([start/1, count/0, has_sessions/0, mark/2, wave/1, cut/1, end_inactive/0]).
--export([connects/2, opened/1, copy/2, sends/1, appears/1, info/2]).
+-export([start/1, count/0, has_sessions/0, arriving/0, mark/2, wave/2, cut/1, end_inactive/0]).
+-export([connects/2, opened/1, copy/2, sends/1, appears/1, closed/2, info/2]).
 
 -include("xmpp.hrl").
 -include_lib("stdlib/include/ms_transform.hrl").
@@ -13,9 +13,14 @@
 %% A client that would wait longer for its turn is told to come again.
 -define(LONGEST_WAIT_MICROS, 60000000).
 
+%% The server is busy when so many processes wait for a processor.
+-define(BUSY, 40).
+-define(BUSY_WAIT_MICROS, 4000000).
+
 %% A session that is sent away has so long for the acknowledgement of what is on its way.
 -define(PARTING_MILLIS, 1000).
 -define(LOOK_MILLIS, 25).
+-define(ASK_MILLIS, 200).
 -define(REVISE_MILLIS, 1000).
 
 %% `going' is no, the place to which a wave will send it, or sent.
@@ -27,6 +32,7 @@ start(Host) ->
     Starter = self(),
     mod_understudy:keep(?MODULE, fun() ->
         ets:new(?MODULE, [named_table, public, {keypos, #here.pid}, {write_concurrency, true}]),
+        ets:new(understudy_arriving, [named_table]),
         Starter ! {?MODULE, ready},
         watch()
     end),
@@ -36,7 +42,7 @@ start(Host) ->
      || {Hook, Function} <-
             [{c2s_stream_started, connects}, {c2s_session_opened, opened},
              {c2s_session_resumed, opened}, {c2s_copy_session, copy}, {user_send_packet, sends},
-             {c2s_self_presence, appears}, {c2s_handle_info, info}]].
+             {c2s_self_presence, appears}, {c2s_closed, closed}, {c2s_handle_info, info}]].
 
 %% Letting in
 
@@ -44,12 +50,23 @@ start(Host) ->
 connects(#{understudy_admitted := true} = State, _Header) ->
     State;
 connects(State, _Header) ->
-    case turn(persistent_term:get(understudy_turn), mod_understudy:told(<<"loginsPerSecond">>)) of
-        later ->
-            {stop, ejabberd_c2s:send(State, xmpp:serr_resource_constraint())};
-        Wait ->
-            timer:sleep(Wait div 1000),
-            State#{understudy_admitted => true}
+    ?MODULE ! {arrives, self()},
+    Deadline = erlang:monotonic_time(microsecond) + ?LONGEST_WAIT_MICROS,
+    Pace = mod_understudy:told(<<"loginsPerSecond">>),
+    case await(turn(persistent_term:get(understudy_turn), Pace), Deadline) of
+        later -> {stop, ejabberd_c2s:send(State, xmpp:serr_resource_constraint())};
+        now -> State#{understudy_admitted => true}
+    end.
+
+%% Where the processors do not keep the pace, those who are logged in come first.
+await(later, _Deadline) ->
+    later;
+await(Micros, Deadline) ->
+    timer:sleep(Micros div 1000),
+    case {erlang:statistics(total_run_queue_lengths) > ?BUSY, erlang:monotonic_time(microsecond)} of
+        {false, _} -> now;
+        {true, Now} when Now > Deadline -> later;
+        {true, _} -> await(rand:uniform(?BUSY_WAIT_MICROS), Deadline)
     end.
 
 turn(_Turn, undefined) ->
@@ -85,7 +102,12 @@ copy(State, Former) -> maps:merge(State, maps:with([understudy_inactive], Former
 
 watch() ->
     receive
+        {arrives, Pid} ->
+            ets:insert(understudy_arriving, {Pid, monitor(process, Pid, [{tag, gave_up}])});
+        {gave_up, _, process, Pid, _Why} ->
+            ets:delete(understudy_arriving, Pid);
         {watch, Pid, User} ->
+            [demonitor(Watch) || {_, Watch} <- ets:take(understudy_arriving, Pid)],
             monitor(process, Pid, [{tag, {ended, User}}]);
         {{ended, User}, _, process, Pid, _Why} ->
             ets:delete(?MODULE, Pid),
@@ -167,9 +189,16 @@ appears({#presence{type = available} = Presence, #{understudy_inactive := true} 
 appears(Unchanged) ->
     Unchanged.
 
+%% A session that has not appeared has nothing to resume, and would be counted for minutes.
+closed(State, _Why) when not is_map_key(pres_last, State) -> State#{mgmt_timeout => 0};
+closed(State, _Why) -> State.
+
 %% Counting
 
 has_sessions() -> ets:info(?MODULE, size) > 0.
+
+%% Returns how many clients have connected and have no session yet.
+arriving() -> ets:info(understudy_arriving, size).
 
 count() ->
     Active = ets:select(?MODULE, ets:fun2ms(
@@ -191,6 +220,11 @@ mark(To, Inactive) ->
      || #here{pid = Pid, home = Home, inactive = Rests, going = no} <- ets:tab2list(?MODULE),
         is_map_key(Home, To), Inactive orelse not Rests],
     going().
+
+%% A wave is smaller by those who still wait at the other server.
+wave(Least, Most) ->
+    Waiting = [Count || {ok, Count} <- erpc:multicall(nodes(), ?MODULE, arriving, [], ?ASK_MILLIS)],
+    wave(case Waiting of [Count] -> max(Least, Most - Count); _ -> Least end).
 
 wave(Most) ->
     Marked = ets:fun2ms(fun(#here{pid = Pid, going = To}) when is_map(To) -> {Pid, To} end),

@@ -13,6 +13,7 @@
 -import(understudy_sql, [rows/1, text/1, texts/1]).
 
 -define(MOST_WAITING, 1000).
+-define(UNIQUE_ID_BYTES, 8).
 -define(SWEEP_MILLIS, 2000).
 -define(LEAVE_MILLIS, 500).
 -define(ENABLE_MILLIS, 300).
@@ -68,7 +69,9 @@ keep(#message{id = Id, from = From, to = To, body = Body} = Message, State) ->
     Digest = crypto:hash(sha256, lists:join(0, [From#jid.luser, To#jid.luser, Id,
                                                 xmpp:get_text(Body)])),
     Mark = base64:encode(crypto:strong_rand_bytes(15)),
-    MayRepeat = Id /= <<>> andalso maps:is_key(understudy_broken, State),
+    %% A short id may be a counter that begins anew with each stream.
+    MayRepeat = byte_size(Id) >= ?UNIQUE_ID_BYTES
+        orelse Id /= <<>> andalso maps:is_key(understudy_broken, State),
     [[Outcome]] = rows(
         ["SELECT understudy_presence_post(",
          lists:join(",", [text(One) || One <- [Mark, To#jid.luser, To#jid.lresource, Stanza,

@@ -37,8 +37,8 @@ obey(<<"count">>, _, Listening) ->
     {understudy_homes:count(), Listening};
 obey(<<"mark">>, #{<<"to">> := To, <<"inactive">> := Inactive}, Listening) ->
     {#{going => understudy_homes:mark(To, Inactive)}, Listening};
-obey(<<"wave">>, #{<<"most">> := Most}, Listening) ->
-    {#{going => understudy_homes:wave(Most)}, Listening}.
+obey(<<"wave">>, #{<<"least">> := Least, <<"most">> := Most}, Listening) ->
+    {#{going => understudy_homes:wave(Least, Most)}, Listening}.
 
 changed(Former, #{<<"database">> := Database, <<"addresses">> := Addresses} = Told) ->
     Database == maps:get(<<"database">>, Former, null) orelse understudy_sql:move(Database),

@@ -73,16 +73,17 @@ CREATE INDEX ON understudy_presence_mail (digest);
 CREATE INDEX ON understudy_presence_mail (posted) WHERE stream IS NULL;
 CREATE INDEX ON understudy_presence_mail (delivered) WHERE delivered IS NOT NULL;
 
--- Keeps a message; answers kept, full or unknown. The server that asks again has the same mark. A
--- client that asks again has the same digest on a later stream, after it tried to resume. Either
--- repetition writes, so that its commit waits for the standby as the first one did.
+-- Keeps a message; answers kept, full or unknown. A server that asks again has the same mark. A
+-- client that asks again has the same digest on another stream, whose server may still be at it.
+-- Either repetition writes, so that its commit waits for the standby as the first one did.
 CREATE FUNCTION understudy_presence_post(
     its_mark text, its_recipient text, its_resource text, its_stanza text, its_digest text,
-    its_stream text, after_break boolean, most integer) RETURNS text LANGUAGE plpgsql AS $$
+    its_stream text, may_repeat boolean, most integer) RETURNS text LANGUAGE plpgsql AS $$
 BEGIN
-    UPDATE understudy_presence_mail SET came_by = its_stream WHERE mark = its_mark;
-    IF NOT FOUND AND after_break THEN
-        UPDATE understudy_presence_mail SET came_by = its_stream, mark = its_mark WHERE id = (
+    PERFORM pg_advisory_xact_lock(33, hashtext(its_digest));
+    UPDATE understudy_presence_mail SET came_by = came_by WHERE mark = its_mark;
+    IF NOT FOUND AND may_repeat THEN
+        UPDATE understudy_presence_mail SET came_by = came_by WHERE id = (
             SELECT min(id) FROM understudy_presence_mail
             WHERE digest = its_digest AND came_by <> its_stream);
     END IF;

@@ -46,18 +46,16 @@ class HomingTest {
 
     @ParameterizedTest(name = "{0} with {1} ms left: {2}")
     @CsvSource({
-        "7500, , 250",
-        "100, , 100",
-        "7500, 60000, 250",
+        "7500, , 5",
+        "3, , 3",
+        "7500, 61500, 32",
         "7500, 4000, 750",
         "7500, 1000, 7500",
         "7500, -5, 7500"
     })
-    void aWaveIsLargerThanTheOtherServersPaceOnlyWhereTimeIsShort(
-            int going, Long millis, int expected) {
+    void theWavesGetEverybodyAwayInTime(int going, Long millis, int expected) {
         assertEquals(
-                expected,
-                Waves.size(going, 1000, Optional.ofNullable(millis).map(Duration::ofMillis)));
+                expected, Waves.least(going, Optional.ofNullable(millis).map(Duration::ofMillis)));
     }
 
     @Test

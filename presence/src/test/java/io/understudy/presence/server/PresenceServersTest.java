@@ -281,6 +281,20 @@ class PresenceServersTest {
     }
 
     @Test
+    void onAnotherStreamAMessageWithALongIdIsARepetitionAndOneWithACounterIsNot() throws Exception {
+        bench.add("writer", A);
+        bench.add("away", B);
+        for (String place : List.of(A, B)) {
+            try (BareStream writer = bench.authenticated("writer", place)) {
+                writer.open();
+                writer.message("away", "1", "ok");
+                writer.message("away", "5b1f3c0e-77", "ok");
+            }
+        }
+        assertEquals(3, bench.state().waiting());
+    }
+
+    @Test
     void withoutTheDatabaseALoginAndAMessageWaitAndAreNotRefused() throws Exception {
         bench.add("writer", A);
         bench.add("late", A);

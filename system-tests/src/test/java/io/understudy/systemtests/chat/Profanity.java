@@ -39,7 +39,7 @@ public final class Profanity implements AutoCloseable {
                 new ProcessBuilder(
                                 "script",
                                 "-qfc",
-                                "stty rows 40 cols 120; exec profanity -a test",
+                                "stty rows 40 cols 120; exec profanity -l INFO -a test",
                                 "/dev/null")
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("screen").toFile());
