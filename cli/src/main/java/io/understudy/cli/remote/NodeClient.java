@@ -177,8 +177,8 @@ public final class NodeClient {
     /** Sends a change that holds whatever the object is like, written as JSON. */
     public JsonNode change(String method, String path, Object body) {
         try {
-            HttpRequest.BodyPublisher json =
-                    HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body));
+            // The app server refuses a DELETE that has a body.
+            HttpRequest.BodyPublisher json = method.equals("DELETE") ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body));
             return call(method, path, json, "application/json", "If-Match", "*");
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("the body cannot be written as JSON", e);
