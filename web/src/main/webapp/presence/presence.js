@@ -28,7 +28,7 @@ function served(home) {
 }
 
 const where = (home) => model.state.servers.map((one) => h("div", {},
-  h("progress", { max: Math.max(1, home.users), value: at(home, one), "aria-hidden": "true" }), " ", `${one.node}: ${number(at(home, one))}`));
+  h("progress", { max: Math.max(1, home.users), value: at(home, one), "aria-hidden": "true" }), " ", `${one.node}:\u00a0${number(at(home, one))}`));
 
 function homes() {
   const { homes: all, homeless, waiting, assignment, domain } = model.state;

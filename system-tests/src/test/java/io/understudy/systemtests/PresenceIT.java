@@ -330,6 +330,8 @@ class PresenceIT {
                                 .users()
                                 .equals(Map.of(FIRST, 3, SECOND, 1)));
         assertTrue(command("users").contains("on beta, away from alpha"));
+        assertTrue(command("users", "dual", "off").contains("dual registration is off"));
+        command("users", "dual", "on");
         cluster.member(ALPHA).start();
         cluster.awaitWhole(BETA);
         await(

@@ -178,7 +178,10 @@ public final class NodeClient {
     public JsonNode change(String method, String path, Object body) {
         try {
             // The app server refuses a DELETE that has a body.
-            HttpRequest.BodyPublisher json = method.equals("DELETE") ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body));
+            HttpRequest.BodyPublisher json =
+                    method.equals("DELETE")
+                            ? HttpRequest.BodyPublishers.noBody()
+                            : HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body));
             return call(method, path, json, "application/json", "If-Match", "*");
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("the body cannot be written as JSON", e);

@@ -4,8 +4,8 @@ import io.understudy.part.rest.Inquiry;
 import io.understudy.part.rest.PartRefusal;
 import io.understudy.part.rest.PartRoutes;
 import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.view.ServerReport;
-import java.util.Map;
 import java.util.Optional;
 
 /** The node's one question: it says what it does with a home, and hears whether that is done. */
@@ -13,7 +13,7 @@ final class NodeRoutes implements PartRoutes {
 
     private final ServedHomes served;
     private final ServerKeeper keeper;
-    private final Map<String, String> homeAddresses;
+    private final PresenceSettings settings;
 
     /**
      * The answer to a node.
@@ -23,10 +23,10 @@ final class NodeRoutes implements PartRoutes {
      */
     record HomeAnswer(boolean done, String trouble) {}
 
-    NodeRoutes(ServedHomes served, ServerKeeper keeper, Map<String, String> homeAddresses) {
+    NodeRoutes(ServedHomes served, ServerKeeper keeper, PresenceSettings settings) {
         this.served = served;
         this.keeper = keeper;
-        this.homeAddresses = homeAddresses;
+        this.settings = settings;
     }
 
     @Override
@@ -39,13 +39,22 @@ final class NodeRoutes implements PartRoutes {
     private HomeAnswer claim(Inquiry inquiry) throws PartRefusal {
         ServedHomes.HomeClaim said = inquiry.as(ServedHomes.HomeClaim.class);
         String home = inquiry.name();
+        // Two groups would take one another's homes from the users.
+        if (said.group().homes().stream()
+                .noneMatch(one -> one.name().equals(settings.instance()))) {
+            return new HomeAnswer(
+                    said.stage() != ServedHomes.Stage.SERVES,
+                    "it belongs to the instance "
+                            + settings.instance()
+                            + ", which must be in this group and have a service of kind users");
+        }
         if (served.hear(
                 home,
                 new ServedHomes.HomeClaim(
                         said.sequence(),
                         said.stage(),
                         said.millis(),
-                        said.group().with(homeAddresses)))) {
+                        said.group().with(settings.homeAddresses())))) {
             keeper.hurry();
         }
         ServerStanding standing = keeper.standing();

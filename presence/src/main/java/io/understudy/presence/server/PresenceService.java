@@ -58,7 +58,7 @@ public final class PresenceService implements Closeable {
                     new PartServer(
                             settings.stateFile().resolveSibling(FOR_NODE),
                             "presence-node",
-                            new NodeRoutes(served, keeper, settings.homeAddresses())));
+                            new NodeRoutes(served, keeper, settings)));
             open.push(
                     new PartServer(
                             settings.stateFile().resolveSibling(FOR_CONSOLE),

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /**
  * The presence service's settings, as its file and its node have them.
  *
+ * @param instance whose service it is
  * @param domain what stands behind the {@code @} in users' addresses
  * @param certificateFile PEM with the domain's key and certificates
  * @param keyFile by which the two servers know one another; the same on both nodes
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  */
 public record PresenceSettings(
         String node,
+        String instance,
         String domain,
         Path certificateFile,
         Path keyFile,
@@ -86,6 +88,7 @@ public record PresenceSettings(
         String domain = needed(file.text(DOMAIN), DOMAIN).toLowerCase(Locale.ROOT);
         return new PresenceSettings(
                 file.node(hostName),
+                environment.getOrDefault("UNDERSTUDY_INSTANCE", ""),
                 matching(
                         DOMAIN,
                         domain,

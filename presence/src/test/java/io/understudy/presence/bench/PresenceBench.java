@@ -74,9 +74,9 @@ public final class PresenceBench implements AutoCloseable {
         this.directory = directory;
         site = new ChatSite(directory.resolve("site"));
         // The account of ejabberd must come through.
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         for (Path above = directory;
-                !above.equals(Path.of(System.getProperty("java.io.tmpdir")))
-                        && above.getParent() != null;
+                above.getParent().startsWith(temporary);
                 above = above.getParent()) {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(above);
             if (permissions.add(PosixFilePermission.OTHERS_EXECUTE)) {
@@ -129,15 +129,24 @@ public final class PresenceBench implements AutoCloseable {
         DatabasePlace place = DatabasePlace.of(database.addresses());
         Map<String, String> environment =
                 Map.of(
-                        "OWN", address(node),
-                        "DATA", directory.resolve("presence-" + node).toString(),
-                        "UNDERSTUDY_STATE_FILE", run(node).resolve("state").toString(),
-                        "UNDERSTUDY_DATABASE_1_HOST", place.host(),
-                        "UNDERSTUDY_DATABASE_1_PORT", Integer.toString(place.port()),
-                        "UNDERSTUDY_DATABASE_1_NAME", database.database(),
-                        "UNDERSTUDY_DATABASE_1_USER", database.user(),
+                        "OWN",
+                        address(node),
+                        "UNDERSTUDY_INSTANCE",
+                        A,
+                        "DATA",
+                        directory.resolve("presence-" + node).toString(),
+                        "UNDERSTUDY_STATE_FILE",
+                        run(node).resolve("state").toString(),
+                        "UNDERSTUDY_DATABASE_1_HOST",
+                        place.host(),
+                        "UNDERSTUDY_DATABASE_1_PORT",
+                        Integer.toString(place.port()),
+                        "UNDERSTUDY_DATABASE_1_NAME",
+                        database.database(),
+                        "UNDERSTUDY_DATABASE_1_USER",
+                        database.user(),
                         "UNDERSTUDY_DATABASE_1_PASSWORD_FILE",
-                                directory.resolve("password").toString());
+                        directory.resolve("password").toString());
         services.put(
                 node,
                 new PresenceService(
@@ -207,6 +216,21 @@ public final class PresenceBench implements AutoCloseable {
         return JSON.readTree(send(node, "presence-homes", "PUT", "homes/" + home, claim).body())
                 .get("done")
                 .asBoolean();
+    }
+
+    /** Returns the answer to a node whose group has other homes. */
+    public String claimForAnotherGroup(String node) throws Exception {
+        GroupHomes group =
+                new GroupHomes(
+                        "BALANCED", 0, 0, List.of(new GroupHomes.Home("other", node, List.of())));
+        return send(
+                        node,
+                        "presence-homes",
+                        "PUT",
+                        "homes/other",
+                        new ServedHomes.HomeClaim(
+                                ++sequence, ServedHomes.Stage.SERVES, 1000, group))
+                .body();
     }
 
     /** Adds a user at a home; with an empty one it is chosen. */

@@ -148,6 +148,12 @@ class PresenceServersTest {
     }
 
     @Test
+    void theHomesOfAnotherGroupAreRefused() throws Exception {
+        String answer = bench.claimForAnotherGroup(ALPHA);
+        assertTrue(answer.contains("belongs to the instance " + A), answer);
+    }
+
+    @Test
     void aWrongUserIsRefusedWithItsCause() throws Exception {
         bench.add("there", "");
         Map<String, UserOrder> wrong =
