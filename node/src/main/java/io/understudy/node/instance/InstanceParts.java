@@ -351,21 +351,19 @@ public final class InstanceParts implements AutoCloseable {
 
     /** A service that was never started waited for another one, which is the cause then. */
     private boolean usersNotTaken(Effect.Execute step) {
+        List<String> users =
+                configured.services().stream()
+                        .filter(one -> one.kind() == ServiceKind.USERS)
+                        .map(ServiceConfiguration::name)
+                        .toList();
         return step.step() == Step.SERVICES_START
                 && services.facts().stream()
-                        .filter(
-                                one ->
-                                        one.condition() != ServiceCondition.RUNNING
-                                                && one.condition() != ServiceCondition.STOPPED)
+                        .filter(one -> users.contains(one.name()))
+                        .map(ServiceFacts::condition)
                         .anyMatch(
                                 one ->
-                                        configured.services().stream()
-                                                .anyMatch(
-                                                        s ->
-                                                                s.name().equals(one.name())
-                                                                        && s.kind()
-                                                                                == ServiceKind
-                                                                                        .USERS));
+                                        one != ServiceCondition.RUNNING
+                                                && one != ServiceCondition.STOPPED);
     }
 
     private StepOutcome stopServices(Epoch epoch) throws Exception {

@@ -154,14 +154,14 @@ final class ServerOrders {
         return state;
     }
 
-    /** The backup is the node that does not serve the home now. */
+    /** The backup is the other node, also for a client that has come here before its home. */
     private Map<String, String> forClients(
             GroupHomes group, GroupHomes.Home home, boolean here, boolean dual) {
         String own = told.ownAddress().orElse("");
         String other = told.otherAddress().orElse("");
         return Map.of(
                 "host", home.address().isEmpty() ? here ? own : other : home.address(),
-                "backup", here ? other : own,
+                "backup", other,
                 "port", Integer.toString(settings.port()),
                 "dual", Boolean.toString(dual),
                 "relogin-least", Long.toString(group.reloginLeastMillis()),
