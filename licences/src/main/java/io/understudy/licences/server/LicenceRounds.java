@@ -82,7 +82,8 @@ final class LicenceRounds {
         if (!begun) {
             return;
         }
-        if (Duration.between(tidied, clock.instant()).abs().compareTo(TIDY_EVERY) >= 0) {
+        Instant now = clock.instant();
+        if (Duration.between(tidied, now).abs().compareTo(TIDY_EVERY) >= 0) {
             attempt(
                     "registrations and periods of grace are not looked at",
                     () -> {
@@ -93,7 +94,7 @@ final class LicenceRounds {
                                     books.name().tidy(c);
                                     return null;
                                 });
-                        tidied = clock.instant();
+                        tidied = now;
                     });
         }
         attempt(
