@@ -225,8 +225,14 @@ class PresenceIT {
                 watcher.subscribe(name);
             }
             smack.subscribe("watcher");
-            await(BETA, state -> state.servers().get(0).counters().get("JsmSessionsComposed") == 3);
-            profanity.type("/sub allow watcher@" + ChatSite.DOMAIN);
+            // It forgets what is typed before it has logged in.
+            until(
+                    "profanity lets the watcher see it",
+                    () -> {
+                        profanity.type("/sub allow watcher@" + ChatSite.DOMAIN);
+                        Await.pass(Duration.ofMillis(500));
+                        return watcher.sees("terminal") > 0;
+                    });
             awaitPresence();
         }
 

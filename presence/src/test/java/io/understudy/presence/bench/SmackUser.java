@@ -1,13 +1,16 @@
 package io.understudy.presence.bench;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.jivesoftware.smack.ReconnectionManager;
 import org.jivesoftware.smack.SmackException;
+import org.jivesoftware.smack.XMPPException;
 import org.jivesoftware.smack.filter.MessageWithBodiesFilter;
 import org.jivesoftware.smack.filter.StanzaTypeFilter;
 import org.jivesoftware.smack.packet.Message;
@@ -17,7 +20,9 @@ import org.jivesoftware.smack.tcp.XMPPTCPConnectionConfiguration;
 import org.jxmpp.jid.BareJid;
 import org.jxmpp.jid.impl.JidCreate;
 
-/** A user with the library Smack as it comes: it connects again and repeats messages by itself. */
+/**
+ * A user with the library Smack, which resumes and repeats messages by itself at each new login.
+ */
 public final class SmackUser implements AutoCloseable {
 
     static {
@@ -33,6 +38,7 @@ public final class SmackUser implements AutoCloseable {
 
     private final XMPPTCPConnection connection;
     private final Roster roster;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
     /** Logs in, and lets everybody see its presence who asks. */
     public SmackUser(ChatSite site, String name, String address, int port) throws Exception {
@@ -58,10 +64,25 @@ public final class SmackUser implements AutoCloseable {
                 MessageWithBodiesFilter.INSTANCE);
         roster = Roster.getInstanceFor(connection);
         roster.setSubscriptionMode(Roster.SubscriptionMode.accept_all);
-        ReconnectionManager again = ReconnectionManager.getInstanceFor(connection);
-        again.setFixedDelay(1);
-        again.enableAutomaticReconnection();
         connection.connect().login();
+        timer.scheduleWithFixedDelay(this::stayOnline, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /**
+     * Smack's own ReconnectionManager gives up when a connection breaks in the middle of a login.
+     */
+    private void stayOnline() {
+        try {
+            if (!connection.isAuthenticated()) {
+                connection.instantShutdown();
+                connection.connect().login();
+            }
+        } catch (SmackException | XMPPException | IOException | IllegalStateException e) {
+            System.getLogger(SmackUser.class.getName())
+                    .log(System.Logger.Level.INFO, "it is tried again: {0}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static BareJid address(String name) {
@@ -103,7 +124,7 @@ public final class SmackUser implements AutoCloseable {
 
     @Override
     public void close() {
-        ReconnectionManager.getInstanceFor(connection).disableAutomaticReconnection();
+        timer.shutdownNow();
         connection.disconnect();
     }
 }
