@@ -52,7 +52,7 @@ class PresencePagesTest {
             shows(browser, "at home on " + ALPHA);
             try (BareStream astray = bench.authenticated("night.shift", BETA)) {
                 astray.open();
-                shows(browser, BETA + ": 1");
+                shows(browser, BETA + ":\u00a01");
                 browser.look("presence");
                 browser.click("[data-what=send-home]");
                 browser.click("#ask button.main");
