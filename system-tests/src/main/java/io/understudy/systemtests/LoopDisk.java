@@ -19,8 +19,9 @@ public final class LoopDisk implements AutoCloseable {
     private static final long LIMIT_SECONDS = 20;
 
     /** Large pieces first, then what is left. */
+    /** With counts: where the disk has been unmounted meanwhile, it would fill the host's own. */
     private static final String FILL =
-            "for size in 1M 4k; do dd if=/dev/zero bs=$size >> \"$1\" 2>/dev/null; done; sync -f \"$1\"";
+            "{ dd if=/dev/zero bs=1M count=$2; dd if=/dev/zero bs=4k count=$(($2 * 256)); } >> \"$1\" 2>/dev/null; sync -f \"$1\"";
 
     private static final int FULL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 100;
@@ -94,14 +95,18 @@ public final class LoopDisk implements AutoCloseable {
      * @throws IOException also if others go on making room
      */
     public void fill() throws IOException {
+        long size = Files.size(image);
         long held = -1;
         int unchanged = 0;
         for (int round = 0; unchanged < FULL_ROUNDS; round++) {
             if (round == MOST_ROUNDS) {
                 throw new IOException(where + " does not stay full: others make room there");
             }
-            attempt("sh", "-c", FILL, "sh", filling().toString());
+            attempt("sh", "-c", FILL, "sh", filling().toString(), Long.toString(size >> 20));
             long now = Files.size(filling());
+            if (now > size) {
+                throw new IOException(where + " is not mounted any more");
+            }
             unchanged = now == held ? unchanged + 1 : 0;
             held = now;
             LockSupport.parkNanos(ROUND_NANOS);

@@ -135,7 +135,11 @@ class VolumesTest {
         Volumes.Handle handle = watch(where);
         await(handle, true);
         Path filling = where.resolve("filling");
-        run(List.of("sh", "-c", "dd if=/dev/zero of=" + filling + " bs=4k status=none || :"));
+        run(
+                List.of(
+                        "sh",
+                        "-c",
+                        "dd if=/dev/zero of=" + filling + " bs=4k count=1024 status=none || :"));
         await(handle, false);
         assertTrue(
                 handle.state().problem().orElseThrow().contains("No space left on device"),
@@ -158,7 +162,11 @@ class VolumesTest {
     void aVolumeWithoutRoomForAPageOfADatabaseIsBad() throws Exception {
         Path where = mount("tmpfs", "size=1m");
         Path filling = where.resolve("filling");
-        run(List.of("sh", "-c", "dd if=/dev/zero of=" + filling + " bs=4k status=none || :"));
+        run(
+                List.of(
+                        "sh",
+                        "-c",
+                        "dd if=/dev/zero of=" + filling + " bs=4k count=1024 status=none || :"));
         run(List.of("truncate", "-s", "-4096", filling.toString()));
         await(watch(where), false);
     }
