@@ -116,6 +116,14 @@ class PresenceIT {
                         + "\n    services:\n"
                         + users);
         awaitAtHome();
+        // Sessions of clients that were killed would wait to be resumed, and be shown.
+        PartServices.query(
+                cluster.layout(), "DELETE FROM rosterusers; DELETE FROM understudy_presence_user");
+        await(
+                ALPHA,
+                state ->
+                        state.servers().stream()
+                                .allMatch(one -> one.report().sessions().active() == 0));
     }
 
     @AfterEach
