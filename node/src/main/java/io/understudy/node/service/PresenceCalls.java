@@ -34,7 +34,7 @@ final class PresenceCalls {
     private final Path file;
     private volatile Map<String, Object> group = Map.of();
 
-    /** What the node does with a home. */
+    /** A home's stage on this node. */
     enum Stage {
         SERVES,
         LEAVES,

@@ -20,7 +20,7 @@ public final class ServedHomes {
     private final Map<String, Word> words = new TreeMap<>();
     private Optional<GroupHomes> group = Optional.empty();
 
-    /** What a node does with a home. */
+    /** A home's stage on its node. */
     public enum Stage {
         SERVES,
         /** The instance is about to move, and its users are to go ahead. */

@@ -28,7 +28,7 @@ public final class UserRows implements RowStore<UserRows.PresenceRow> {
 
     private static final int SHORTEST_PASSWORD = 8;
 
-    /** What every version of XMPP's rules for addresses takes, and leaves as it is. */
+    /** A user's name as every version of XMPP's rules for addresses takes it unchanged. */
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{M}\\p{Nd}._+=!#$%~-]{1,64}");
 
     private final String domain;

@@ -41,7 +41,7 @@ CREATE TRIGGER changed AFTER UPDATE ON understudy_presence_user REFERENCING OLD 
 CREATE TRIGGER removed AFTER DELETE ON understudy_presence_user REFERENCING OLD TABLE AS former
     FOR EACH STATEMENT EXECUTE FUNCTION understudy_presence_revise();
 
--- What each node's server says of itself, and what operators want of it.
+-- A presence server's report, and the operators' wishes for it.
 CREATE TABLE understudy_presence_server (
     node text PRIMARY KEY,
     seen timestamptz NOT NULL,

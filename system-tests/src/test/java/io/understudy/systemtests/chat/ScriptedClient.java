@@ -21,7 +21,7 @@ public final class ScriptedClient implements AutoCloseable {
     private static final Path SOURCES = Path.of("clients");
     private static final Path INSTALLED = Path.of("target", "clients");
 
-    /** What it has written. */
+    /** The client's output so far. */
     public final Deque<String> lines = new ConcurrentLinkedDeque<>();
 
     private final Process process;
