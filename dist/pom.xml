@@ -78,7 +78,7 @@
                   <artifactId>understudy-web</artifactId>
                   <version>${project.version}</version>
                   <type>war</type>
-                  <outputDirectory>${distribution}</outputDirectory>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
                   <destFileName>understudy.war</destFileName>
                 </artifactItem>
                 <artifactItem>
@@ -156,10 +156,12 @@
                 <argument>-cp</argument>
                 <argument>${distribution}/lib/cli/*</argument>
                 <argument>io.understudy.cli.node.ServerJars</argument>
+                <argument>${distribution}</argument>
+                <argument>${project.build.directory}/understudy.war</argument>
                 <argument>${project.build.directory}/payara-micro-6.jar</argument>
-                <argument>${distribution}/lib/server-6</argument>
+                <argument>server-6</argument>
                 <argument>${project.build.directory}/payara-micro-7.jar</argument>
-                <argument>${distribution}/lib/server-7</argument>
+                <argument>server-7</argument>
               </arguments>
             </configuration>
           </execution>

@@ -29,19 +29,21 @@ public final class ClassLists {
         return (runner, scratch) -> Files.exists(file) ? whole(Files.readString(file)) : List.of();
     }
 
-    /**
-     * Returns the classes that a command loads when it is tried, and every class of some jars.
-     *
-     * @param options its options
-     * @param wholly the jars
-     */
-    public static ArchiveMaker.ClassList rehearsed(List<String> options, List<Path> wholly) {
+    /** Returns the classes that a command loads when it is tried with these options. */
+    public static ArchiveMaker.ClassList rehearsed(List<String> options) {
         return (runner, scratch) -> {
             List<String> command = new ArrayList<>(List.of("-XX:DumpLoadedClassList=" + scratch));
             command.addAll(options);
             // How it ends says nothing: it may find nobody to speak to.
             runner.run(command);
-            Set<String> lines = new LinkedHashSet<>(noted(scratch).read(runner, scratch));
+            return noted(scratch).read(runner, scratch);
+        };
+    }
+
+    /** Returns the classes of a list, and every class of some jars; none if the list has none. */
+    public static ArchiveMaker.ClassList with(ArchiveMaker.ClassList list, List<Path> wholly) {
+        return (runner, scratch) -> {
+            Set<String> lines = new LinkedHashSet<>(list.read(runner, scratch));
             for (Path jar : lines.isEmpty() ? List.<Path>of() : wholly) {
                 lines.addAll(classes(jar.toFile()));
             }

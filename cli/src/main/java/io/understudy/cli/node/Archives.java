@@ -49,11 +49,10 @@ final class Archives {
     }
 
     ClassArchive server() {
+        List<Path> jars = new ArrayList<>(distribution.jars(Distribution.payaraJars()));
+        jars.addAll(distribution.jars(NodeJars.DIRECTORY));
         return new ClassArchive(
-                directory,
-                "server",
-                List.of("-jar", distribution.payara().toString()),
-                distribution.jars(Distribution.payaraJars()));
+                directory, "server", List.of("-jar", distribution.payara().toString()), jars);
     }
 
     /** Returns where a process notes what it loads. */
@@ -74,11 +73,23 @@ final class Archives {
         }
         for (ClassArchive archive : own) {
             long memory = archive.kind().equals("server") ? 1500 : 500;
+            ArchiveMaker.ClassList noted = ClassLists.noted(classes(data.run()));
             jobs.add(
                     new ArchiveMaker.Job(
-                            archive, ClassLists.noted(classes(data.run())), memory * MEGABYTE));
+                            archive, ClassLists.with(noted, ofAMove(archive)), memory * MEGABYTE));
         }
         return new ArchiveMaker(Distribution.java(), ready, jobs).start();
+    }
+
+    /** A member's first move loads what its start has not: these jars go into the archive whole. */
+    private static List<Path> ofAMove(ClassArchive archive) {
+        return named(archive, "understudy-(core|cluster|host|node)\\b.*");
+    }
+
+    private static List<Path> named(ClassArchive archive, String pattern) {
+        return archive.jars().stream()
+                .filter(jar -> jar.getFileName().toString().matches(pattern))
+                .toList();
     }
 
     /** The command that people give most stands for all; the launcher's own classes come whole. */
@@ -87,13 +98,8 @@ final class Archives {
         List<String> status = new ArrayList<>(archive.program());
         status.addAll(List.of("io.understudy.cli.Main", "status", "--url", setup.url()));
         status.addAll(List.of("--token-file", data.tokenFile().toString()));
-        List<Path> own =
-                archive.jars().stream()
-                        .filter(
-                                jar ->
-                                        jar.endsWith("understudy-cli.jar")
-                                                || jar.endsWith("understudy-host.jar"))
-                        .toList();
-        return new ArchiveMaker.Job(archive, ClassLists.rehearsed(status, own), 500 * MEGABYTE);
+        List<Path> own = named(archive, "understudy-(cli|host)\\.jar");
+        return new ArchiveMaker.Job(
+                archive, ClassLists.with(ClassLists.rehearsed(status), own), 500 * MEGABYTE);
     }
 }

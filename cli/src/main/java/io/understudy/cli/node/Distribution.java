@@ -42,10 +42,15 @@ public record Distribution(Path home) {
 
     /** Returns the app server. */
     public Path payara() {
-        return home.resolve("lib").resolve(payaraJars()).resolve(ServerJars.START);
+        return lib(payaraJars()).resolve(ServerJars.START);
     }
 
-    /** Returns the application. */
+    /** Returns a directory under {@code lib}. */
+    Path lib(String name) {
+        return home.resolve("lib").resolve(name);
+    }
+
+    /** Returns the application as Payara Micro takes it, beside the {@link NodeJars}. */
     public Path war() {
         return home.resolve("understudy.war");
     }
@@ -102,7 +107,7 @@ public record Distribution(Path home) {
 
     /** Returns the jars of a directory under {@code lib}, in the order of the class path. */
     List<Path> jars(String name) {
-        try (Stream<Path> files = Files.list(home.resolve("lib").resolve(name))) {
+        try (Stream<Path> files = Files.list(lib(name))) {
             return files.filter(f -> f.toString().endsWith(".jar")).sorted().toList();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);

@@ -40,14 +40,25 @@ public final class ServerJars {
 
     private ServerJars() {}
 
-    /** Unpacks each jar of the arguments into the directory that follows it. */
+    /**
+     * Lays out a distribution.
+     *
+     * @param arguments its directory and the whole WAR; then each jar of Payara Micro, followed by
+     *     the name of its directory under {@code lib}
+     */
     public static void main(String[] arguments) throws IOException {
-        for (int i = 0; i < arguments.length; i += 2) {
-            unpack(Path.of(arguments[i]), Path.of(arguments[i + 1]));
+        Distribution home = new Distribution(Path.of(arguments[0]));
+        List<String> own =
+                NodeJars.takeOut(Path.of(arguments[1]), home.war(), home.lib(NodeJars.DIRECTORY));
+        for (int i = 2; i < arguments.length; i += 2) {
+            unpack(Path.of(arguments[i]), home.lib(arguments[i + 1]), own);
         }
     }
 
-    static void unpack(Path delivered, Path directory) throws IOException {
+    /**
+     * @param nodeJars come after the app server's own, as they would in the WAR
+     */
+    static void unpack(Path delivered, Path directory, List<String> nodeJars) throws IOException {
         Files.createDirectories(directory);
         List<String> inner = new ArrayList<>();
         List<JarEntry> own = new ArrayList<>();
@@ -66,6 +77,7 @@ public final class ServerJars {
                 }
             }
             inner.sort(null);
+            nodeJars.forEach(name -> inner.add("../" + NodeJars.DIRECTORY + "/" + name));
             Manifest manifest = new Manifest(jar.getManifest());
             Attributes main = manifest.getMainAttributes();
             main.put(Attributes.Name.MAIN_CLASS, main.getValue("Start-Class"));

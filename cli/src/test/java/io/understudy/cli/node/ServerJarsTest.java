@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -47,12 +48,12 @@ class ServerJarsTest {
     @Test
     void theInnerJarsLieBesideTheOneThatNamesThem() throws IOException {
         Path server = directory.resolve("server");
-        ServerJars.unpack(delivered(), server);
+        ServerJars.unpack(delivered(), server, List.of("a.jar"));
         assertEquals("MICRO-INF/runtime/a.rar", Files.readString(server.resolve("a.rar")));
         try (JarFile start = new JarFile(server.resolve(ServerJars.START).toFile())) {
             Attributes main = start.getManifest().getMainAttributes();
             assertEquals("some.Server", main.getValue(Attributes.Name.MAIN_CLASS));
-            assertEquals("a.rar b.jar", main.getValue(Attributes.Name.CLASS_PATH));
+            assertEquals("a.rar b.jar ../node/a.jar", main.getValue(Attributes.Name.CLASS_PATH));
             assertEquals("java.base/java.lang", main.getValue("Add-Opens"));
             assertNotNull(start.getEntry("MICRO-INF/domain/x"));
             assertNull(start.getEntry("MICRO-INF/runtime/b.jar"));
@@ -64,7 +65,7 @@ class ServerJarsTest {
     @Test
     void addressesOfBothKindsAreSeen() throws IOException {
         Path server = directory.resolve("server");
-        ServerJars.unpack(delivered(), server);
+        ServerJars.unpack(delivered(), server, List.of("a.jar"));
         try (JarFile start = new JarFile(server.resolve(ServerJars.START).toFile());
                 InputStream in = start.getInputStream(start.getEntry(SETTINGS))) {
             assertEquals("a=1\nb=2\n", new String(in.readAllBytes(), StandardCharsets.UTF_8));
