@@ -45,7 +45,7 @@ public final class InstanceLoop implements AutoCloseable {
     private ScheduledFuture<?> wake;
     private volatile Situation situation;
     private volatile Optional<String> trouble = Optional.empty();
-    private volatile Phase shownPhase = Phase.STANDBY;
+
     private boolean closed;
     private volatile boolean toldFree;
 
@@ -173,11 +173,10 @@ public final class InstanceLoop implements AutoCloseable {
         wake =
                 around.decisions()
                         .after(decision.wakeAt().since(now()), () -> decide(new Event.Wake(false)));
-        if (shownPhase != situation.phase() || before.held() != situation.held()) {
-            if (situation.phase() == Phase.ACTIVE && shownPhase != Phase.ACTIVE) {
-                all.observe(instance);
-            }
-            shownPhase = situation.phase();
+        if (situation.phase() == Phase.ACTIVE && before.phase() != Phase.ACTIVE) {
+            all.observe(instance);
+        }
+        if (ReportMaker.isNews(before, situation)) {
             all.changed();
         }
     }

@@ -127,11 +127,7 @@ final class Observations {
         InstanceParts parts = loop.parts();
         parts.tell(loop.situation().lease().holder());
         Observed now = new Observed(parts.databases(), parts.services());
-        Observed before = observed.get(instance);
-        if (!now.equals(before)) {
-            // Not otherwise: who made something of it sees that it need not be made again.
-            observed.put(instance, now);
-        }
+        Observed before = observed.put(instance, now);
         if (!loops.containsKey(instance)) {
             observed.remove(instance);
             return;

@@ -50,6 +50,9 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private static final Duration PRESENCE_EVERY = Duration.ofMillis(200);
     private static final Duration FIGURES_EVERY = Duration.ofSeconds(1);
 
+    /** The figures of so many instances are told each second; of twice as many, every other. */
+    private static final int FIGURES_AT_ONCE = 20;
+
     private static final Duration REPORTS_APART = Duration.ofMillis(100);
     private static final Duration NUDGES_APART = Duration.ofMillis(20);
 
@@ -86,6 +89,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private final Moment begun;
     private final ClaimPace pace;
     private volatile boolean stoppingAll;
+    private int sinceFigures;
     private List<GroupConfiguration> configured = List.of();
 
     public Recoveries(Surroundings around) {
@@ -107,9 +111,16 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         around.peering().heartbeat().listen(this);
         around.peering().reports().listen(this::reported);
         CommonBeat.every(around.timer(), Observations.EVERY, observations::all);
-        CommonBeat.every(around.timer(), FIGURES_EVERY, report::ask);
+        CommonBeat.every(around.timer(), FIGURES_EVERY, this::tellFigures);
         Presence presence = new Presence(loops, around.leases(), around.peering().proof());
         CommonBeat.every(around.timer(), PRESENCE_EVERY, presence::tell);
+    }
+
+    private void tellFigures() {
+        if (++sinceFigures * FIGURES_AT_ONCE >= loops.size()) {
+            sinceFigures = 0;
+            report.ask();
+        }
     }
 
     public Map<InstanceName, InstanceLoop> loops() {
@@ -352,7 +363,6 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
 
     /** Something that peers or faces see has changed. */
     public void changed() {
-
         report.ask();
     }
 

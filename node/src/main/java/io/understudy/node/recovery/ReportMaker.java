@@ -30,22 +30,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * Makes this node's report and publishes it: changes that matter at once, figures once a second.
+ * Makes this node's report and publishes it: changes that matter at once, figures once a second at
+ * most.
  */
 final class ReportMaker {
 
     private static final long FIGURES_NANOS = 1_000_000_000L;
-
-    /** Where nothing is used, nothing is told anew. */
-    private static final long NO_SLOT = Long.MIN_VALUE;
 
     private static final long GIVING_MILLIS = MoveWatch.LONGEST_WAIT.toMillis();
 
@@ -53,36 +49,13 @@ final class ReportMaker {
     private final Reports reports;
     private final Recoveries recoveries;
     private final ServiceUses uses;
-    private final Map<String, Told> told = new ConcurrentHashMap<>();
+
     private final LongSupplier nanos;
     private final long started;
     private String shape = "";
-    private final Map<InstanceName, Made> made = new ConcurrentHashMap<>();
+
     private Map<String, NodeReport.OfInstance> published = Map.of();
     private long publishedAt;
-
-    /** What a service was last said to use. */
-    private record Told(long slot, Optional<Long> pid, ClusterView.Use use) {}
-
-    /** What was told of an instance last, and what it was made of. */
-    private record Made(
-            Situation of, Observations.Observed seen, long slot, NodeReport.OfInstance told) {
-
-        /** Whether it would be made the same again. A renewed lease makes no difference. */
-        boolean stands(Situation now, Observations.Observed seenNow) {
-            return seen == seenNow
-                    && of.phase() == now.phase()
-                    && of.able() == now.able()
-                    && of.failed() == now.failed()
-                    && of.restarted() == now.restarted()
-                    && of.initializing() == now.initializing()
-                    && of.held() == now.held()
-                    && of.epoch().equals(now.epoch())
-                    && of.degraded().equals(now.degraded())
-                    && of.ledger().equals(now.ledger())
-                    && of.lease().isSameTenure(now.lease());
-        }
-    }
 
     ReportMaker(
             NodeConfiguration node,
@@ -105,9 +78,7 @@ final class ReportMaker {
     }
 
     synchronized void publish() {
-        if (isPublished()) {
-            return;
-        }
+
         Map<String, NodeReport.OfInstance> all = new TreeMap<>();
         StringBuilder matters = new StringBuilder();
         for (InstanceLoop loop : recoveries.loops().values()) {
@@ -122,7 +93,7 @@ final class ReportMaker {
             shape = matters.toString();
             publishedAt = now;
             published = all;
-            told.values().removeIf(old -> old.slot() < slot(now) - 1);
+
             reports.publish(ReportText.write(new NodeReport(node.role().name(), all)));
         }
     }
@@ -132,13 +103,18 @@ final class ReportMaker {
                 && databases.stream().allMatch(d -> d.role() == DatabaseRole.PRIMARY);
     }
 
-    /** Nothing is new, as mostly: found out without making anything. */
-    private boolean isPublished() {
-        Map<InstanceName, InstanceLoop> loops = recoveries.loops();
-        made.keySet().retainAll(loops.keySet());
-        return loops.size() == published.size()
-                && loops.entrySet().stream()
-                        .allMatch(e -> of(e.getValue()) == published.get(e.getKey().value()));
+    /** Returns whether a decision has changed what the report tells. A renewal changes nothing. */
+    static boolean isNews(Situation before, Situation after) {
+        return before.phase() != after.phase()
+                || before.able() != after.able()
+                || before.failed() != after.failed()
+                || before.restarted() != after.restarted()
+                || before.initializing() != after.initializing()
+                || before.held() != after.held()
+                || !before.epoch().equals(after.epoch())
+                || !before.degraded().equals(after.degraded())
+                || !before.ledger().equals(after.ledger())
+                || !before.lease().isSameTenure(after.lease());
     }
 
     private static String essence(NodeReport.OfInstance of) {
@@ -154,60 +130,10 @@ final class ReportMaker {
         return text.toString();
     }
 
-    /** Returns what is to be told; the very same object for as long as it is the same. */
+    /** Returns what this node tells of an instance now. */
     NodeReport.OfInstance of(InstanceLoop loop) {
-        InstanceName name = loop.settings().instance();
         Situation s = loop.situation();
-        Observations.Observed seen = recoveries.observed(name);
-        long slot = usesAnything(loop.parts(), seen) ? slot(nanos.getAsLong()) : NO_SLOT;
-        Made before = made.get(name);
-        if (before != null && before.stands(s, seen) && !passes(loop, before.told())) {
-            if (before.slot() == slot) {
-                return before.told();
-            }
-            if (isUsedAsTold(loop.parts(), seen.services(), before.told().services())) {
-                made.put(name, new Made(s, seen, slot, before.told()));
-                return before.told();
-            }
-        }
-        NodeReport.OfInstance fresh = make(loop, s, seen);
-        boolean same = before != null && before.told().equals(fresh);
-        made.put(name, new Made(s, seen, slot, same ? before.told() : fresh));
-        return same ? before.told() : fresh;
-    }
-
-    /** Mostly nothing but the time is new: then the rest need not be made again either. */
-    private boolean isUsedAsTold(
-            InstanceParts parts, List<ServiceFacts> services, List<ClusterView.Service> told) {
-        for (int i = 0; i < services.size(); i++) {
-            if (!Objects.equals(use(parts, services.get(i)), told.get(i).use())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static boolean usesAnything(InstanceParts parts, Observations.Observed seen) {
-        boolean any = parts.volumes().watches();
-        for (ServiceFacts service : seen.services()) {
-            any |= service.pid().isPresent();
-        }
-        return any;
-    }
-
-    /** Whether something is told that changes with time, at the guard's word or an operator's. */
-    private boolean passes(InstanceLoop loop, NodeReport.OfInstance told) {
-        InstanceParts parts = loop.parts();
-        return !told.waiting().equals(parts.waiting())
-                || !parts.addresses().here().isEmpty()
-                || !parts.instance().ports().isEmpty()
-                || giving(loop).isPresent()
-                || !told.addresses().isEmpty()
-                || told.ports() != null
-                || told.givingMillis() != null;
-    }
-
-    private NodeReport.OfInstance make(InstanceLoop loop, Situation s, Observations.Observed seen) {
+        Observations.Observed seen = recoveries.observed(loop.settings().instance());
         boolean databaseFailed =
                 s.degraded().filter(r -> r == Reason.DATABASE_FAILURE).isPresent()
                         || seen.databases().stream().anyMatch(d -> d.role() == DatabaseRole.FAILED);
@@ -263,24 +189,7 @@ final class ReportMaker {
                 f.endings().map(Endings::last).orElse(null));
     }
 
-    private static long slot(long now) {
-        return Math.floorDiv(now, ServiceUses.EVERY.toNanos());
-    }
-
-    /** What is used is told anew every few seconds only: a report that is the same is not sent. */
     private ClusterView.Use use(InstanceParts parts, ServiceFacts f) {
-        long slot = slot(nanos.getAsLong());
-        String key = parts.instance().name() + "/" + f.name();
-        Told before = told.get(key);
-        if (before != null && before.slot() == slot && before.pid().equals(f.pid())) {
-            return before.use();
-        }
-        ClusterView.Use use = useNow(parts, f);
-        told.put(key, new Told(slot, f.pid(), use));
-        return use;
-    }
-
-    private ClusterView.Use useNow(InstanceParts parts, ServiceFacts f) {
         Optional<VolumeState> volume = parts.volumes().state(f.name());
         if (volume.isPresent()) {
             return volume.get().known() ? use(volume.get()) : null;
