@@ -275,8 +275,10 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
         channel.limitSilence(SILENCE);
         DataInputStream in = new DataInputStream(channel.in());
         DataOutputStream out = new DataOutputStream(channel.out());
+        Optional<LeaseList> before = Optional.empty();
         while (true) {
-            LeaseList list = VoteWire.readList(in, channel.peer());
+            LeaseList list = VoteWire.readList(in, channel.peer(), before);
+            before = Optional.of(list);
             if (isRemoved(list.node())) {
                 return;
             }

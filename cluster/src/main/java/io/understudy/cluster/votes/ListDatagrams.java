@@ -100,7 +100,7 @@ final class ListDatagrams implements AutoCloseable {
 
     /** Sends a list to a voter; it may be lost. */
     void send(NodeName voter, LeaseList list) {
-        send(voter, LIST, out -> VoteWire.write(out, list));
+        send(voter, LIST, out -> VoteWire.write(out, list, Optional.empty()));
     }
 
     private void send(NodeName to, byte kind, Content content) {
@@ -128,7 +128,7 @@ final class ListDatagrams implements AutoCloseable {
                     continue;
                 }
                 if (in.get().readByte() == LIST) {
-                    lists.apply(VoteWire.readList(in.get(), from))
+                    lists.apply(VoteWire.readList(in.get(), from, Optional.empty()))
                             .ifPresent(
                                     answer ->
                                             send(from, ANSWER, out -> VoteWire.write(out, answer)));

@@ -10,6 +10,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -39,6 +40,9 @@ final class ListLine implements AutoCloseable {
     private PeerChannel channel;
     private long unanswered;
     private boolean closed;
+
+    /** The last list on the present connection. Only the sending thread touches it. */
+    private Optional<LeaseList> written = Optional.empty();
 
     /**
      * @param dial connects to the voter; may block, and throws {@link PeerException}
@@ -85,7 +89,9 @@ final class ListLine implements AutoCloseable {
                     return;
                 }
                 try {
-                    VoteWire.write(new DataOutputStream(connected().out()), list);
+                    DataOutputStream out = new DataOutputStream(connected().out());
+                    VoteWire.write(out, list, written);
+                    written = Optional.of(list);
                 } catch (IOException | RuntimeException e) {
                     LOG.log(System.Logger.Level.DEBUG, "No list reached " + voter, e);
                     drop();
@@ -139,6 +145,7 @@ final class ListLine implements AutoCloseable {
             lock.unlock();
         }
         PeerChannel opened = dial.get();
+        written = Optional.empty();
         lock.lock();
         try {
             if (closed) {

@@ -38,7 +38,11 @@ final class VoteWire {
         }
     }
 
-    /** A list; who sends it is known by the connection. */
+    /**
+     * A list; its sender is known by the connection.
+     *
+     * @param entries null: those of the list before it on this connection
+     */
     record Claims(Number list, List<Entry> entries, Proof proof, boolean asks) {}
 
     record Entry(InstanceName instance, Epoch epoch, long millis) {}
@@ -74,42 +78,61 @@ final class VoteWire {
 
     record Newest(NodeName member, Number list) {}
 
-    static void write(DataOutputStream out, LeaseList list) throws IOException {
+    /**
+     * Writes a list. Its entries are left out where they are those of the list before, as with
+     * every renewal.
+     *
+     * @param before the last list on this connection; empty for its first, and for a datagram
+     */
+    static void write(DataOutputStream out, LeaseList list, Optional<LeaseList> before)
+            throws IOException {
+        boolean same = before.filter(last -> last.entries().equals(list.entries())).isPresent();
         send(
                 out,
                 new Claims(
                         Number.of(list.number()),
-                        list.entries().entrySet().stream()
-                                .map(
-                                        e ->
-                                                new Entry(
-                                                        e.getKey(),
-                                                        e.getValue().epoch(),
-                                                        millis(e.getValue().length())))
-                                .toList(),
+                        same ? null : entries(list),
                         list.proof()
                                 .map(p -> new Proof(p.node(), p.life(), millis(p.age())))
                                 .orElse(null),
                         list.asks()));
     }
 
-    static LeaseList readList(DataInputStream in, NodeName from) throws IOException {
-        return receive(in, Claims.class, claims -> read(claims, from));
+    private static List<Entry> entries(LeaseList list) {
+        return list.entries().entrySet().stream()
+                .map(
+                        e ->
+                                new Entry(
+                                        e.getKey(),
+                                        e.getValue().epoch(),
+                                        millis(e.getValue().length())))
+                .toList();
     }
 
-    private static LeaseList read(Claims claims, NodeName from) {
+    /**
+     * @param before as for writing
+     */
+    static LeaseList readList(DataInputStream in, NodeName from, Optional<LeaseList> before)
+            throws IOException {
+        return receive(in, Claims.class, claims -> read(claims, from, before));
+    }
+
+    private static Map<InstanceName, LeaseList.Entry> entries(List<Entry> written) {
         Map<InstanceName, LeaseList.Entry> entries = new HashMap<>();
-        claims.entries()
-                .forEach(
-                        e ->
-                                entries.put(
-                                        e.instance(),
-                                        new LeaseList.Entry(
-                                                e.epoch(), Duration.ofMillis(e.millis()))));
+        for (Entry e : written) {
+            entries.put(
+                    e.instance(), new LeaseList.Entry(e.epoch(), Duration.ofMillis(e.millis())));
+        }
+        return entries;
+    }
+
+    private static LeaseList read(Claims claims, NodeName from, Optional<LeaseList> before) {
         return new LeaseList(
                 from,
                 claims.list().read(),
-                entries,
+                claims.entries() == null
+                        ? before.orElseThrow().entries()
+                        : entries(claims.entries()),
                 Optional.ofNullable(claims.proof())
                         .map(
                                 p ->

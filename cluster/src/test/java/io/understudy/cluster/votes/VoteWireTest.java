@@ -19,8 +19,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Lists and answers arrive as they were sent; what is none ends the connection. */
@@ -29,6 +31,7 @@ class VoteWireTest {
     private static final NodeName ALPHA = NodeName.of("alpha");
     private static final NodeName BETA = NodeName.of("beta");
     private static final InstanceName WEB = InstanceName.of("web");
+    private static final Optional<LeaseList> FIRST = Optional.empty();
 
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
     private final DataOutputStream out = new DataOutputStream(sent);
@@ -47,9 +50,39 @@ class VoteWireTest {
                         Optional.of(new LeaseList.Proof(BETA, 6, Duration.ofMillis(12))),
                         true);
 
-        VoteWire.write(out, list);
+        VoteWire.write(out, list, FIRST);
 
-        assertEquals(list, VoteWire.readList(arrived(), ALPHA));
+        assertEquals(list, VoteWire.readList(arrived(), ALPHA, FIRST));
+    }
+
+    private static LeaseList list(long number, Map<InstanceName, LeaseList.Entry> entries) {
+        return new LeaseList(ALPHA, new ListNumber(7, number), entries, Optional.empty(), false);
+    }
+
+    @Test
+    void a_renewal_names_no_instance_and_arrives_whole_as_do_a_new_epoch_and_a_release()
+            throws IOException {
+        Duration second = Duration.ofSeconds(1);
+        List<LeaseList> lists =
+                List.of(
+                        list(1, Map.of(WEB, new LeaseList.Entry(new Epoch(4), second))),
+                        list(2, Map.of(WEB, new LeaseList.Entry(new Epoch(4), second))),
+                        list(3, Map.of(WEB, new LeaseList.Entry(new Epoch(5), second))),
+                        list(4, Map.of()));
+        Optional<LeaseList> before = FIRST;
+        for (LeaseList list : lists) {
+            VoteWire.write(out, list, before);
+            before = Optional.of(list);
+        }
+
+        DataInputStream in = arrived();
+        before = FIRST;
+        for (LeaseList list : lists) {
+            before = Optional.of(VoteWire.readList(in, ALPHA, before));
+            assertEquals(list, before.get());
+        }
+        String text = sent.toString(StandardCharsets.ISO_8859_1);
+        assertEquals(2, Pattern.compile("web").matcher(text).results().count(), text);
     }
 
     @Test
@@ -95,7 +128,9 @@ class VoteWireTest {
         }
 
         VoteWire.write(
-                out, new LeaseList(ALPHA, new ListNumber(7, 3), entries, Optional.empty(), false));
+                out,
+                new LeaseList(ALPHA, new ListNumber(7, 3), entries, Optional.empty(), false),
+                FIRST);
 
         assertTrue(sent.size() < 12_000, sent.size() + " bytes");
     }
@@ -106,6 +141,7 @@ class VoteWireTest {
                 new String[] {
                     "{}",
                     "[]",
+                    "{\"list\":{\"life\":1,\"number\":1},\"entries\":null,\"asks\":false}",
                     "{\"list\":{\"life\":1,\"number\":1},\"entries\":[null],\"asks\":false}",
                     "{\"list\":{\"life\":1,\"number\":1},\"asks\":false,"
                             + "\"entries\":[{\"instance\":\"web\",\"epoch\":2,\"millis\":-1}]}"
@@ -120,6 +156,7 @@ class VoteWireTest {
     }
 
     private static LeaseList read(byte[] bytes) throws IOException {
-        return VoteWire.readList(new DataInputStream(new ByteArrayInputStream(bytes)), ALPHA);
+        return VoteWire.readList(
+                new DataInputStream(new ByteArrayInputStream(bytes)), ALPHA, FIRST);
     }
 }

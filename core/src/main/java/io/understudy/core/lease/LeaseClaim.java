@@ -3,10 +3,7 @@ package io.understudy.core.lease;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -92,19 +89,27 @@ final class LeaseClaim {
 
     /** Returns until when enough votes last that count together. */
     private Optional<Moment> counted() {
-        int needed = rules.majority(voters);
-        List<GivenVote> latest = new ArrayList<>(votes.values());
-        latest.sort(Comparator.comparing(GivenVote::until).reversed());
-        Optional<Moment> best = Optional.empty();
-        for (int last = needed - 1; last < latest.size() && best.isEmpty(); last++) {
-            GivenVote weakest = latest.get(last);
-            long beside =
-                    latest.subList(0, last).stream()
-                            .filter(vote -> rules.countTogether(vote, weakest))
-                            .count();
-            best = beside >= needed - 1 ? Optional.of(weakest.until()) : best;
+        Moment best = null;
+        for (GivenVote weakest : votes.values()) {
+            boolean longer = best == null || weakest.until().isAfter(best);
+            if (longer && lastingWith(weakest) >= rules.majority(voters)) {
+                best = weakest.until();
+            }
         }
-        return best;
+        return Optional.ofNullable(best);
+    }
+
+    /** Returns how many votes count for as long as this one, itself included. */
+    private int lastingWith(GivenVote weakest) {
+        int count = 1;
+        for (GivenVote vote : votes.values()) {
+            if (!vote.voter().equals(weakest.voter())
+                    && !vote.until().isBefore(weakest.until())
+                    && rules.countTogether(vote, weakest)) {
+                count++;
+            }
+        }
+        return count;
     }
 
     /** A right that has run out never comes back, whatever votes arrive later. */
