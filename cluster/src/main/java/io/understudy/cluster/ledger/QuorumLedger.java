@@ -2,6 +2,7 @@ package io.understudy.cluster.ledger;
 
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.register.QuorumRegister;
+import io.understudy.cluster.register.RegisterVoter;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
@@ -22,6 +23,9 @@ import java.util.concurrent.CompletionStage;
  */
 public final class QuorumLedger implements Ledger, AutoCloseable {
 
+    /** The name of the ledger's registers: one for each instance. */
+    public static final String SPACE = "ledger";
+
     private final QuorumRegister register;
 
     /**
@@ -31,8 +35,8 @@ public final class QuorumLedger implements Ledger, AutoCloseable {
      * @param limit for a call to complete
      */
     public QuorumLedger(
-            NodeConfiguration node, LedgerVoter voter, PeerClient client, Duration limit) {
-        this.register = new QuorumRegister(node, voter.register(), client, limit);
+            NodeConfiguration node, RegisterVoter voter, PeerClient client, Duration limit) {
+        this.register = new QuorumRegister(node, voter, client, limit);
     }
 
     @Override

@@ -6,12 +6,12 @@ import io.understudy.cluster.heartbeat.Heartbeat;
 import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.heartbeat.ProofOfDeath;
 import io.understudy.cluster.hold.Holds;
-import io.understudy.cluster.ledger.LedgerVoter;
 import io.understudy.cluster.ledger.QuorumLedger;
 import io.understudy.cluster.neighbour.Neighbours;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
+import io.understudy.cluster.register.RegisterVoter;
 import io.understudy.cluster.register.Suffrage;
 import io.understudy.cluster.report.Reports;
 import io.understudy.core.config.NodeConfiguration;
@@ -96,7 +96,10 @@ public final class Peering implements AutoCloseable {
             MemberDisk disk = MemberDisk.open(data);
             replaced = disk.recovering();
             suffrage = Enroller.suffrage(node, disk);
-            LedgerVoter voter = keep(new LedgerVoter(data.resolve("ledger"), alarm, suffrage));
+            RegisterVoter voter =
+                    keep(
+                            new RegisterVoter(
+                                    QuorumLedger.SPACE, data.resolve("ledger"), alarm, suffrage));
             if (node.isVoter()) {
                 voter.serve(server);
             }
@@ -151,7 +154,7 @@ public final class Peering implements AutoCloseable {
                                     disk,
                                     suffrage,
                                     List.of(
-                                            voter.register(),
+                                            voter,
                                             configuration.voter(),
                                             held.voter(),
                                             removed.voter(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
+import io.understudy.cluster.register.RegisterVoter;
 import io.understudy.cluster.register.Suffrage;
 import io.understudy.cluster.testing.TestNodes;
 import io.understudy.core.config.NodeConfiguration;
@@ -28,9 +29,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("servers")
 class QuorumLedgerTest extends LedgerContract {
 
     private static final Duration LIMIT = Duration.ofMillis(1_500);
@@ -204,7 +207,7 @@ class QuorumLedgerTest extends LedgerContract {
     private final class Member {
         final PeerServer server;
         final PeerClient client;
-        final LedgerVoter voter;
+        final RegisterVoter voter;
         final QuorumLedger ledger;
 
         Member(int index) throws IOException {
@@ -212,7 +215,8 @@ class QuorumLedgerTest extends LedgerContract {
             server = new PeerServer(node, TestNodes.SECRET, "");
             client = new PeerClient(node, TestNodes.SECRET, "");
             voter =
-                    new LedgerVoter(
+                    new RegisterVoter(
+                            QuorumLedger.SPACE,
                             directory.resolve(node.name().value()),
                             alarms::add,
                             Suffrage.granted());
