@@ -36,10 +36,16 @@
     <property name="hazelcast.wait.seconds.before.join">0</property>
     <property name="hazelcast.max.join.seconds">30</property>
     <property name="hazelcast.merge.first.run.delay.seconds">10</property>
-    <property name="hazelcast.merge.next.run.delay.seconds">30</property>
+    <!-- Each search for another grid waits some seconds for the witness, which has none. -->
+    <property name="hazelcast.merge.next.run.delay.seconds">120</property>
   </properties>
 
   <metrics enabled="false"/>
+
+  <!-- There are no counters to replicate; by default it looks for some every second. -->
+  <crdt-replication>
+    <replication-period-millis>3600000</replication-period-millis>
+  </crdt-replication>
 
   <!-- A port for members alone: none for clients, REST or a management centre. -->
   <advanced-network enabled="true">

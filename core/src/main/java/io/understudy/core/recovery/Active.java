@@ -43,9 +43,7 @@ final class Active {
 
     private static void watchHealth(Turn t) {
         boolean database = databaseDown(t);
-        boolean service =
-                t.s.present().stream()
-                        .anyMatch(f -> f.critical() && f.condition() == ServiceCondition.FAILED);
+        boolean service = Situation.criticalFailed(t.s.present());
         if (!database && !service && t.s.degraded.isPresent() && t.stepIdle() && wellAgain(t)) {
             t.s.degraded = Optional.empty();
             t.s.failedHere = Optional.empty();

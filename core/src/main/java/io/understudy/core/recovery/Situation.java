@@ -155,9 +155,17 @@ public final class Situation implements Cloneable {
 
     /** Whether something that is watched here at all times, a volume, has failed. */
     boolean unfit() {
-        return phase == Phase.STANDBY
-                && services.stream()
-                        .anyMatch(f -> f.critical() && f.condition() == ServiceCondition.FAILED);
+        return phase == Phase.STANDBY && criticalFailed(services);
+    }
+
+    /** No stream: each renewal of each instance asks. */
+    static boolean criticalFailed(List<ServiceFacts> services) {
+        for (ServiceFacts service : services) {
+            if (service.critical() && service.condition() == ServiceCondition.FAILED) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the volume of this node's databases cannot be written, for however short a time. */

@@ -122,7 +122,8 @@ public final class InstanceParts implements AutoCloseable {
         }
     }
 
-    private boolean hasOnBoth() {
+    /** Returns whether a service runs on both nodes, and so has to be told who serves. */
+    public boolean hasOnBoth() {
         return configured.services().stream().anyMatch(s -> s.runs() == RunsOn.BOTH);
     }
 

@@ -32,7 +32,7 @@ final class Observations {
     static final Duration EVERY = Duration.ofMillis(200);
 
     private static final System.Logger LOG = System.getLogger(Observations.class.getName());
-    private static final int SELDOM = 5;
+    private static final int ROUNDS_PER_SECOND = 5;
 
     private final Map<InstanceName, InstanceLoop> loops;
     private final ScheduledExecutorService timer;
@@ -72,13 +72,17 @@ final class Observations {
      */
     void all() {
         List<InstanceName> quick = new ArrayList<>();
-        boolean also = rounds++ % SELDOM == 0;
+        boolean second = rounds % ROUNDS_PER_SECOND == 0;
+        boolean seldom = rounds++ % (ROUNDS_PER_SECOND * secondsApart(loops.size())) == 0;
         for (InstanceLoop loop : loops.values()) {
             InstanceName instance = loop.settings().instance();
             InstanceParts parts = loop.parts();
             if (!parts.instance().databases().isEmpty()) {
                 soon(instance);
-            } else if (also || parts.volumes().watches() || !observed.containsKey(instance)) {
+            } else if (seldom
+                    || second && parts.hasOnBoth()
+                    || parts.volumes().watches()
+                    || !observed.containsKey(instance)) {
                 quick.add(instance);
             }
         }
@@ -90,6 +94,14 @@ final class Observations {
         } catch (RejectedExecutionException full) {
             sweeping.set(false);
         }
+    }
+
+    /**
+     * Returns after how many seconds all instances are gone through again without a cause: twenty a
+     * second, so that an idle node costs the same however many it has.
+     */
+    static int secondsApart(int instances) {
+        return Math.max(1, instances / 20);
     }
 
     private void sweep(List<InstanceName> instances) {

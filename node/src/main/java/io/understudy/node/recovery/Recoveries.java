@@ -47,11 +47,8 @@ import java.util.function.LongSupplier;
 public final class Recoveries implements AutoCloseable, HeartbeatListener {
 
     private static final System.Logger LOG = System.getLogger(Recoveries.class.getName());
-    private static final Duration PRESENCE_EVERY = Duration.ofMillis(200);
+    private static final Duration ABSENCES_EVERY = Duration.ofMillis(200);
     private static final Duration FIGURES_EVERY = Duration.ofSeconds(1);
-
-    /** The figures of so many instances are told each second; of twice as many, every other. */
-    private static final int FIGURES_AT_ONCE = 20;
 
     private static final Duration REPORTS_APART = Duration.ofMillis(100);
     private static final Duration NUDGES_APART = Duration.ofMillis(20);
@@ -112,12 +109,12 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         around.peering().reports().listen(this::reported);
         CommonBeat.every(around.timer(), Observations.EVERY, observations::all);
         CommonBeat.every(around.timer(), FIGURES_EVERY, this::tellFigures);
-        Presence presence = new Presence(loops, around.leases(), around.peering().proof());
-        CommonBeat.every(around.timer(), PRESENCE_EVERY, presence::tell);
+        Absences absences = new Absences(loops, around.leases(), around.peering().proof());
+        CommonBeat.every(around.timer(), ABSENCES_EVERY, absences::tell);
     }
 
     private void tellFigures() {
-        if (++sinceFigures * FIGURES_AT_ONCE >= loops.size()) {
+        if (++sinceFigures >= Observations.secondsApart(loops.size())) {
             sinceFigures = 0;
             report.ask();
         }
