@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -36,6 +38,18 @@ class FailoverIT {
     void aNewClusterReachesNormal(Cluster cluster) {
         cluster.awaitNormal();
         assertEquals(Layout.ALPHA, cluster.active());
+    }
+
+    /** Every later start of a member takes a third less processor time for them. */
+    @Test
+    @Order(1)
+    void runningMembersMakeTheClassArchivesOfTheirNextStart(Cluster cluster) {
+        Path cache = cluster.distribution().home().resolve("cache");
+        for (String kind : List.of("command", "witness", "server")) {
+            Path stamp =
+                    cache.resolve(kind + "-" + System.getProperty("java.version") + ".jsa.stamp");
+            Await.until(stamp + " is made", Cluster.SETTLE, () -> Files.exists(stamp));
+        }
     }
 
     /** Later tests look at what comes to it. */

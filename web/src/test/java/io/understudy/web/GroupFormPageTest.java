@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The group file is changed by its form, in a real browser. */
+@Tag("servers")
 class GroupFormPageTest {
 
     private static final String NMS = "[0].instances[0].";

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leases by votes, over the sockets of three members on loopback. */
+@Tag("servers")
 class LeaseVotesTest {
 
     private final TestNodes nodes = TestNodes.onFreePorts();

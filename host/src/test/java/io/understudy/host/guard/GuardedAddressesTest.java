@@ -19,10 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A guard and its gate with the real kernel, in two network namespaces of this test's own. */
+@Tag("servers")
 class GuardedAddressesTest {
 
     private static final String V4 = "10.99.0.100";

@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pair taken apart: both copies go their own way, with every row. */
+@Tag("servers")
 class LeftBehindTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -17,11 +17,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real server on a disk whose writes hang: it cannot be killed, and counts as ended. */
+@Tag("servers")
 class ServerOnHangingDiskTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
