@@ -32,6 +32,7 @@ public final class NetconfSession implements AutoCloseable {
 
     private static final int TAIL = 16;
     private static final long NANOS = 1_000_000;
+    private static final long REMIND_MILLIS = 500;
 
     private final DeviceAccess device;
     private final ClientSession session;
@@ -106,6 +107,9 @@ public final class NetconfSession implements AutoCloseable {
      */
     public Document request(String what, String content) throws DeviceTroubleException {
         send("<rpc xmlns=\"" + BASE + "\" message-id=\"" + ++requests + "\">" + content + "</rpc>");
+        if (requests == 1) {
+            remindUntilHeard(what);
+        }
         Document answer = receive(what);
         NodeList errors = answer.getElementsByTagNameNS("*", "rpc-error");
         for (int i = 0; i < errors.getLength(); i++) {
@@ -165,9 +169,33 @@ public final class NetconfSession implements AutoCloseable {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 
-    private void send(String message) throws DeviceTroubleException {
+    /**
+     * A device with yuma's server that reads the hello and the first request at once leaves the
+     * request lying until more comes. A line break between two messages means nothing.
+     */
+    private void remindUntilHeard(String what) throws DeviceTroubleException {
+        long end = System.nanoTime() + device.silence().toNanos();
         try {
-            input.write((message + END).getBytes(StandardCharsets.UTF_8));
+            while (!output.awaitMore(0, REMIND_MILLIS)) {
+                long now = System.nanoTime();
+                if (output.isEnded() || now - end >= 0 || now - endNanos >= 0) {
+                    throw silent(what);
+                }
+                write("\n");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw silent(what);
+        }
+    }
+
+    private void send(String message) throws DeviceTroubleException {
+        write(message + END);
+    }
+
+    private void write(String text) throws DeviceTroubleException {
+        try {
+            input.write(text.getBytes(StandardCharsets.UTF_8));
             input.flush();
         } catch (IOException e) {
             throw silent("closed");

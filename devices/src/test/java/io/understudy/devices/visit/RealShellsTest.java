@@ -148,24 +148,7 @@ class RealShellsTest {
 
     @Test
     void aNetconfServerTakesBothAndForgetsWhatWasNotConfirmed() throws Exception {
-        assumeTrue(OpenSshDoor.isPossible(NETCONF), "netconfd runs as root only, if installed");
-        try (OpenSshDoor door = new OpenSshDoor(directory)) {
-            String socket = directory + "/ncxserver";
-            Path log =
-                    startBehind(
-                            NETCONF,
-                            "--no-startup",
-                            "--module=ietf-system",
-                            "--superuser=root",
-                            "--target=candidate",
-                            "--port=" + door.port(),
-                            "--ncxserver-sockname=" + socket);
-            door.open(
-                    "Subsystem netconf /usr/sbin/netconf-subsystem --ncxserver-sockname="
-                            + door.port()
-                            + "@"
-                            + socket);
-            NetSnmp.await(() -> NetSnmp.said(log, "Running netconfd"), "netconfd does not start");
+        try (OpenSshDoor door = netconfDoor("")) {
             DeviceAccess device = accept(door, DeviceAccess.NETCONF);
             DeviceIntent logins = new DeviceIntent(Optional.empty(), ShellPushTest.both().logins());
             DeviceComparison before = get(visits.compare(device, logins));
@@ -178,12 +161,51 @@ class RealShellsTest {
 
             PushOutcome pushed = get(visits.push(device, logins, new KeptWatch()));
             assertEquals(End.DONE, pushed.end(), pushed::toString);
-            assertTrue(get(visits.compare(device, logins)).isAsWanted());
+            DeviceComparison after = get(visits.compare(device, logins));
+            assertTrue(after.isAsWanted(), after::toString);
 
             PushOutcome undone = get(visits.undo(device, pushed.wayBack(), new KeptWatch()));
             assertEquals(End.DONE, undone.end(), undone::toString);
             assertEquals(before.differences(), get(visits.compare(device, logins)).differences());
         }
+    }
+
+    @Test
+    void aBusyNetconfServerThatReadsHelloAndRequestAtOnceIsBroughtToAnswer() throws Exception {
+        try (OpenSshDoor door = netconfDoor("(sleep 1; cat) | ")) {
+            DeviceAccess device = accept(door, DeviceAccess.NETCONF);
+            DeviceIntent logins = new DeviceIntent(Optional.empty(), ShellPushTest.both().logins());
+
+            DeviceComparison found = get(visits.compare(device, logins));
+
+            assertEquals(4, found.differences().size(), found::toString);
+        }
+    }
+
+    /**
+     * @param before the start of a shell's pipeline through which the server hears the client
+     */
+    private OpenSshDoor netconfDoor(String before) throws Exception {
+        assumeTrue(OpenSshDoor.isPossible(NETCONF), "netconfd runs as root only, if installed");
+        OpenSshDoor door = new OpenSshDoor(directory);
+        String socket = directory + "/ncxserver";
+        Path log =
+                startBehind(
+                        NETCONF,
+                        "--no-startup",
+                        "--module=ietf-system",
+                        "--superuser=root",
+                        "--target=candidate",
+                        "--port=" + door.port(),
+                        "--ncxserver-sockname=" + socket);
+        NetSnmp.await(() -> NetSnmp.said(log, "Running netconfd"), "netconfd does not start");
+        Path subsystem =
+                Files.writeString(
+                        directory.resolve("subsystem"),
+                        "%s/usr/sbin/netconf-subsystem --ncxserver-sockname=%d@%s\n"
+                                .formatted(before, door.port(), socket));
+        door.open("Subsystem netconf /bin/sh " + subsystem);
+        return door;
     }
 
     private boolean isForgotten(DeviceAccess device, DeviceIntent intent, DeviceComparison before) {
