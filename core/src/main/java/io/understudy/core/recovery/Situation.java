@@ -158,7 +158,7 @@ public final class Situation implements Cloneable {
         return phase == Phase.STANDBY && criticalFailed(services);
     }
 
-    /** No stream: each renewal of each instance asks. */
+    /** Whether a critical service has failed. A loop, as each renewal of each lease asks. */
     static boolean criticalFailed(List<ServiceFacts> services) {
         for (ServiceFacts service : services) {
             if (service.critical() && service.condition() == ServiceCondition.FAILED) {

@@ -45,7 +45,6 @@ public final class InstanceLoop implements AutoCloseable {
     private ScheduledFuture<?> wake;
     private volatile Situation situation;
     private volatile Optional<String> trouble = Optional.empty();
-
     private boolean closed;
     private volatile boolean toldFree;
 

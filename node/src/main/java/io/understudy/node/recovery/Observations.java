@@ -98,7 +98,7 @@ final class Observations {
 
     /**
      * Returns after how many seconds all instances are gone through again without a cause: twenty a
-     * second, so that an idle node costs the same however many it has.
+     * second, so that this costs an idle node the same however many it has.
      */
     static int secondsApart(int instances) {
         return Math.max(1, instances / 20);

@@ -49,11 +49,9 @@ final class ReportMaker {
     private final Reports reports;
     private final Recoveries recoveries;
     private final ServiceUses uses;
-
     private final LongSupplier nanos;
     private final long started;
     private String shape = "";
-
     private Map<String, NodeReport.OfInstance> published = Map.of();
     private long publishedAt;
 
@@ -78,7 +76,6 @@ final class ReportMaker {
     }
 
     synchronized void publish() {
-
         Map<String, NodeReport.OfInstance> all = new TreeMap<>();
         StringBuilder matters = new StringBuilder();
         for (InstanceLoop loop : recoveries.loops().values()) {
@@ -93,7 +90,6 @@ final class ReportMaker {
             shape = matters.toString();
             publishedAt = now;
             published = all;
-
             reports.publish(ReportText.write(new NodeReport(node.role().name(), all)));
         }
     }
