@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Pushes to software that others wrote, behind OpenSSH: FRRouting, and a NETCONF server. */
 @Tag("servers")
@@ -74,11 +75,11 @@ class RealShellsTest {
         all[1] = "--net";
         all[2] = "--uts";
         System.arraycopy(command, 0, all, 3, command.length);
-        behind =
-                new ProcessBuilder(all)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        ProcessBuilder builder =
+                new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(log.toFile());
+        // Two NETCONF servers would write the same file of its home.
+        builder.environment().put("HOME", directory.toString());
+        behind = builder.start();
         return log;
     }
 
@@ -147,6 +148,7 @@ class RealShellsTest {
     }
 
     @Test
+    @ResourceLock(NETCONF)
     void aNetconfServerTakesBothAndForgetsWhatWasNotConfirmed() throws Exception {
         try (OpenSshDoor door = netconfDoor("")) {
             DeviceAccess device = accept(door, DeviceAccess.NETCONF);
@@ -171,6 +173,7 @@ class RealShellsTest {
     }
 
     @Test
+    @ResourceLock(NETCONF)
     void aBusyNetconfServerThatReadsHelloAndRequestAtOnceIsBroughtToAnswer() throws Exception {
         try (OpenSshDoor door = netconfDoor("(sleep 1; cat) | ")) {
             DeviceAccess device = accept(door, DeviceAccess.NETCONF);

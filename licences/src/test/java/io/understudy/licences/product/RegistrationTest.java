@@ -314,7 +314,14 @@ class RegistrationTest {
         register(name, token);
         report(1, "a", 4);
         server.clock.pass(Duration.ofDays(91));
-        LicenceBench.until("it lapses", () -> standing().get("used").asInt() == 0);
+        LicenceBench.until(
+                "it lapses",
+                () -> {
+                    // The server looks once a minute, and the last test may have left it at this
+                    // day.
+                    server.clock.pass(Duration.ofMinutes(1));
+                    return standing().get("used").asInt() == 0;
+                });
         assertEquals("LAPSED", listed().at("/0/state").asText());
         JsonNode back = report(2, "b", 3).get("standing");
         assertEquals(
