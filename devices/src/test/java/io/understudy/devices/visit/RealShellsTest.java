@@ -38,6 +38,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class RealShellsTest {
 
     private static final String FRR = "/usr/lib/frr/zebra";
+
+    /** Also a lock: two of these servers would write the same files in root's home. */
     private static final String NETCONF = "/usr/sbin/netconfd";
 
     @TempDir Path directory;
@@ -75,11 +77,11 @@ class RealShellsTest {
         all[1] = "--net";
         all[2] = "--uts";
         System.arraycopy(command, 0, all, 3, command.length);
-        ProcessBuilder builder =
-                new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(log.toFile());
-        // Two NETCONF servers would write the same file of its home.
-        builder.environment().put("HOME", directory.toString());
-        behind = builder.start();
+        behind =
+                new ProcessBuilder(all)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
         return log;
     }
 
