@@ -77,7 +77,9 @@ public abstract class LedgerContract {
     }
 
     @Test
-    void repeatingIsHarmlessAndContradictingIsRefused() {
+    void repeatingIsHarmlessAndContradictingIsRefused() throws Exception {
+        // A third voter might get the contradiction first; no node writes two under one number.
+        switchVoter(2, false);
         LedgerEntry entry = entry(2, 1, ALPHA, ALPHA, BETA);
         assertEquals(Written.STORED, await(ledger(0).write(entry)));
         assertEquals(Written.STORED, await(ledger(0).write(entry)));
