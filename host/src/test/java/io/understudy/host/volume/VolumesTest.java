@@ -135,11 +135,10 @@ class VolumesTest {
         Volumes.Handle handle = watch(where);
         await(handle, true);
         Path filling = where.resolve("filling");
-        run(
-                List.of(
-                        "sh",
-                        "-c",
-                        "dd if=/dev/zero of=" + filling + " bs=4k count=1024 status=none || :"));
+        // A check that is under way gives its room back afterwards: that is filled too.
+        String fill =
+                "dd if=/dev/zero of=" + filling + " bs=4k count=1024 conv=notrunc status=none";
+        run(List.of("sh", "-c", "for i in $(seq 10); do " + fill + "; sleep 0.1; done; :"));
         await(handle, false);
         assertTrue(
                 handle.state().problem().orElseThrow().contains("No space left on device"),
