@@ -12,8 +12,8 @@
   <description>Cold copies as Jakarta Batch jobs: backup, transfer, restore, drill.</description>
 
   <properties>
-    <!-- Most tests here wait for servers: three at a time keep two cores busy. -->
-    <forkCount>3</forkCount>
+    <!-- Most tests here wait for servers: two at a time take half as long. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -11,11 +11,6 @@
   <name>Understudy host</name>
   <description>This Linux host: processes, volumes, addresses, ports, and the guard that ends what outlives its lease. Plain Java.</description>
 
-  <properties>
-    <!-- Most tests here wait for processes and time-outs: two at a time take half as long. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>

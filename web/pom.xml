@@ -12,8 +12,8 @@
   <description>REST and the admin UI; builds understudy.war for Payara Micro.</description>
 
   <properties>
-    <!-- Browsers and streams are waited for: three classes at a time keep two cores busy. -->
-    <forkCount>3</forkCount>
+    <!-- Browsers and streams are waited for: two classes at a time take half as long. -->
+    <forkCount>2</forkCount>
     <!-- The release that Payara Micro carries; used by tests only. -->
     <jersey.version>3.1.11</jersey.version>
   </properties>
