@@ -138,13 +138,17 @@ class VolumesTest {
         // A check that is under way gives its room back afterwards: that is filled too.
         String fill =
                 "dd if=/dev/zero of=" + filling + " bs=4k count=1024 conv=notrunc status=none";
-        run(List.of("sh", "-c", "for i in $(seq 10); do " + fill + "; sleep 0.1; done; :"));
-        await(handle, false);
+        Wait.until(
+                "bad and full",
+                LIMIT,
+                () -> {
+                    run(List.of("sh", "-c", fill + " || :"));
+                    return handle.state().problem().isPresent()
+                            && handle.state().usedPercent().orElse(0) == 100;
+                });
         assertTrue(
                 handle.state().problem().orElseThrow().contains("No space left on device"),
                 () -> handle.state().problem().orElseThrow());
-        // The first check that fails may have looked at the space while it was being filled.
-        Wait.until("full", LIMIT, () -> handle.state().usedPercent().orElse(0) == 100);
         Files.delete(filling);
         await(handle, true);
         Wait.until(

@@ -317,8 +317,7 @@ class RegistrationTest {
         LicenceBench.until(
                 "it lapses",
                 () -> {
-                    // The server looks once a minute, and the last test may have left it at this
-                    // day.
+                    // The server looks once a minute, and may have looked on this day already.
                     server.clock.pass(Duration.ofMinutes(1));
                     return standing().get("used").asInt() == 0;
                 });
