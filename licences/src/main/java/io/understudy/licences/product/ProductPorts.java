@@ -13,9 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
 /** The ports at which products call by HTTPS; addresses come and go while the service runs. */
@@ -38,14 +35,7 @@ public final class ProductPorts implements Closeable {
     private final int port;
     private final SSLContext tls;
     private final HttpHandler routes;
-    private final ThreadPoolExecutor threads =
-            new ThreadPoolExecutor(
-                    THREADS,
-                    THREADS,
-                    1,
-                    TimeUnit.MINUTES,
-                    new ArrayBlockingQueue<>(WAITING),
-                    task -> new Thread(task, "licence-products"));
+    private final ProductThreads threads;
     private final Map<String, HttpsServer> open = new HashMap<>();
     private final Set<String> refused = new HashSet<>();
 
@@ -54,7 +44,7 @@ public final class ProductPorts implements Closeable {
         this.port = port;
         this.tls = tls;
         this.routes = routes;
-        threads.allowCoreThreadTimeOut(true);
+        this.threads = new ProductThreads(THREADS, WAITING, System::nanoTime);
     }
 
     /** Listens at an address for good. */
@@ -71,7 +61,7 @@ public final class ProductPorts implements Closeable {
         }
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(threads);
-        server.createContext("/", routes);
+        server.createContext("/", routes).getFilters().add(threads);
         server.start();
         open.put(address, server);
     }
@@ -100,9 +90,9 @@ public final class ProductPorts implements Closeable {
     }
 
     @Override
-    public synchronized void close() {
+    public synchronized void close() throws IOException {
         open.values().forEach(server -> server.stop(0));
         open.clear();
-        threads.shutdownNow();
+        threads.close();
     }
 }
