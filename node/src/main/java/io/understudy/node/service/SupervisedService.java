@@ -50,6 +50,7 @@ final class SupervisedService {
     private long endedAt;
     private long since;
     private long launched;
+    private long failedProbe;
     private long nextAttempt;
     private long nextProbe;
 
@@ -202,6 +203,7 @@ final class SupervisedService {
         boolean starting = condition != ServiceCondition.RUNNING;
         long usual = ProbePace.whileRunning(now, versions.intervalNanos());
         nextProbe = starting ? ProbePace.whileStarting(now, launched) : usual;
+        failedProbe = result.good() ? failedProbe : now;
         if (result.good()) {
             if (starting) {
                 condition = ServiceCondition.RUNNING;
@@ -351,7 +353,8 @@ final class SupervisedService {
             return Step.NOTHING;
         }
         boolean mayRestart = !handsOff && attemptsLeft && versions.kind().isStarted();
-        boolean hadItsChance = processEnded() || now - launched >= CHANCE.toNanos();
+        // Time alone says nothing: on a busy host it passes without a probe.
+        boolean hadItsChance = processEnded() || failedProbe - launched >= CHANCE.toNanos();
         if (mayRestart && hadItsChance && now - nextAttempt >= 0) {
             return Step.LAUNCH;
         }

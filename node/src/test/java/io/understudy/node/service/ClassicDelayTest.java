@@ -23,44 +23,9 @@ class ClassicDelayTest {
 
     private static final long MILLI = 1_000_000;
 
-    /** Runs when it is started, until the test ends it. */
-    private static final class Body implements ServiceBody {
-        private boolean runs;
-
-        @Override
-        public void start(Epoch asOf) {
-            runs = true;
-        }
-
-        @Override
-        public Optional<String> ended() {
-            return runs ? Optional.empty() : Optional.of("it ended");
-        }
-
-        @Override
-        public ProbeResult look(Epoch asOf, Duration limit) {
-            return runs ? ProbeResult.GOOD : ProbeResult.bad("it ended");
-        }
-
-        @Override
-        public void stop(Epoch asOf, Duration limit) {
-            runs = false;
-        }
-
-        @Override
-        public void kill() {
-            runs = false;
-        }
-
-        @Override
-        public List<Long> processes() {
-            return List.of();
-        }
-    }
-
     @Test
     void aCriticalServiceThatIsDownFailsAfterNinetySeconds() {
-        Body body = new Body();
+        PretendedBody body = new PretendedBody();
         Duration delay = Timers.CLASSIC.serviceDelay();
         SupervisedService service =
                 new SupervisedService(
@@ -90,13 +55,11 @@ class ClassicDelayTest {
         while (failed < 0 && now < Duration.ofMinutes(10).toNanos()) {
             now += 50 * MILLI;
             if (now > Duration.ofSeconds(30).toNanos()) {
-                body.runs = false;
+                body.kill();
             }
             switch (service.next(now, true)) {
                 case LAUNCH -> service.launched(now);
-                case PROBE ->
-                        service.probed(
-                                body.runs ? ProbeResult.GOOD : ProbeResult.bad("it ended"), now);
+                case PROBE -> service.probed(body.look(Epoch.NONE, delay), now);
                 default -> {
                     // Nothing is due.
                 }
