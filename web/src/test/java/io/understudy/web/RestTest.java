@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.node.face.ErrorCode;
@@ -71,8 +72,8 @@ class RestTest {
     }
 
     @ParameterizedTest
-    @EnumSource(OperatorCommand.Kind.class)
-    void beginsEveryAction(OperatorCommand.Kind kind) throws Exception {
+    @EnumSource(OperatorAction.class)
+    void beginsEveryAction(OperatorAction kind) throws Exception {
         HttpResponse<String> answer =
                 server.post(
                         "/instances/nms/" + kind.name().toLowerCase(java.util.Locale.ROOT),

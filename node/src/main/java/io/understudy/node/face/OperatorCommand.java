@@ -1,6 +1,7 @@
 package io.understudy.node.face;
 
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.recovery.OperatorAction;
 
 /**
  * What an operator asks for.
@@ -13,19 +14,8 @@ import io.understudy.core.instance.InstanceName;
  * @param comment why, in the operator's words, for the event log; may be empty
  */
 public record OperatorCommand(
-        Kind kind, InstanceName instance, boolean acceptLoss, String by, String comment) {
-
-    /** What an operator can ask for. */
-    public enum Kind {
-        /** Both nodes are well: change places without loss. */
-        SWITCHOVER,
-        /** The other node takes over, whatever became of the active one. */
-        FAILOVER,
-        /** The instance goes home. */
-        FALLBACK,
-        /** Try again after a failure on both nodes, or start what was stopped on purpose. */
-        RECOVER,
-        /** Make the standby's copy anew. */
-        RESYNC
-    }
-}
+        OperatorAction kind,
+        InstanceName instance,
+        boolean acceptLoss,
+        String by,
+        String comment) {}

@@ -21,7 +21,6 @@ import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Operations;
 import io.understudy.node.recovery.Recoveries;
-import io.understudy.node.status.Known;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +56,7 @@ public final class Requests implements Actions {
     }
 
     /** On the wire: an operation, if it is known there. */
-    record Known(OperationView operation) {}
+    record Found(OperationView operation) {}
 
     private final NodeConfiguration node;
     private final Recoveries recoveries;
@@ -86,14 +85,14 @@ public final class Requests implements Actions {
                 OPERATION,
                 request -> {
                     Id asked = request.as(Id.class);
-                    return new Known(operations.view(asked.id(), asked.locale()).orElse(null));
+                    return new Found(operations.view(asked.id(), asked.locale()).orElse(null));
                 });
         server.handle(
                 TRY_AGAIN,
                 request -> {
                     InstanceName instance = InstanceName.of(request.as(Name.class).instance());
                     recoveries.loop(instance).ifPresent(Requests::tryAgain);
-                    return new Known(null);
+                    return new Found(null);
                 });
     }
 
@@ -118,7 +117,7 @@ public final class Requests implements Actions {
                     Phrase.of("ask-one-nodes-its"));
         }
         maintenance.check(command.instance());
-        if (command.kind() == OperatorCommand.Kind.RECOVER) {
+        if (command.kind() == OperatorAction.RECOVER) {
             return recover(loop.get(), asked);
         }
         Optional<NodeName> other = mustActElsewhere(command.kind(), loop.get());
@@ -134,7 +133,7 @@ public final class Requests implements Actions {
      */
     private OperationView recover(InstanceLoop loop, Asked asked) throws RefusedException {
         NodeName peer = loop.settings().peer();
-        if (mustActElsewhere(OperatorCommand.Kind.RECOVER, loop).isPresent()) {
+        if (mustActElsewhere(OperatorAction.RECOVER, loop).isPresent()) {
             try {
                 return forward(peer, asked);
             } finally {
@@ -143,7 +142,7 @@ public final class Requests implements Actions {
         }
         OperationView begun = here(asked);
         if (loop.situation().contact() == Contact.HEARD) {
-            client.call(peer, TRY_AGAIN, new Name(asked.instance()), Known.class, LIMIT)
+            client.call(peer, TRY_AGAIN, new Name(asked.instance()), Found.class, LIMIT)
                     .exceptionally(
                             error -> {
                                 LOG.log(
@@ -161,9 +160,7 @@ public final class Requests implements Actions {
         loop.post(new Event.TryAgain());
     }
 
-    private static Optional<NodeName> mustActElsewhere(
-            OperatorCommand.Kind kind, InstanceLoop loop) {
-        OperatorAction action = OperatorAction.valueOf(kind.name());
+    private static Optional<NodeName> mustActElsewhere(OperatorAction action, InstanceLoop loop) {
         NodeName peer = loop.settings().peer();
         return Optional.of(Addressee.of(action, loop.settings(), loop.situation()))
                 .filter(node -> node.equals(peer) && !loop.settings().alone());
@@ -206,7 +203,7 @@ public final class Requests implements Actions {
         }
         try {
             return Optional.ofNullable(
-                    call(peer, OPERATION, new Id(id, locale.toLanguageTag()), Known.class)
+                    call(peer, OPERATION, new Id(id, locale.toLanguageTag()), Found.class)
                             .operation());
         } catch (RefusedException unknown) {
             // The node that took it does not answer: neither done nor failed.

@@ -4,55 +4,40 @@ import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.cluster.votes.VoterState;
 import io.understudy.cluster.witness.ProductVersion;
-import io.understudy.core.config.CopyPlan;
 import io.understudy.core.config.GroupConfiguration;
 import io.understudy.core.config.InstanceConfiguration;
 import io.understudy.core.config.NodeConfiguration;
-import io.understudy.core.explain.Causes;
 import io.understudy.core.explain.LossPreview;
-import io.understudy.core.explain.NodeWord;
-import io.understudy.core.explain.Takeovers;
-import io.understudy.core.hold.Hold;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.ledger.LedgerEntry;
-import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.recovery.Obstacle;
 import io.understudy.core.recovery.Phase;
-import io.understudy.core.recovery.Situation;
-import io.understudy.core.state.Buttons;
 import io.understudy.core.state.Gravity;
-import io.understudy.core.state.NodeFacts;
 import io.understudy.core.state.NodeStatus;
-import io.understudy.core.state.PairSituation;
 import io.understudy.core.state.PairStates;
 import io.understudy.core.view.ClusterView;
-import io.understudy.core.view.Headline;
-import io.understudy.core.view.Redundancy;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.Readiness;
 import io.understudy.node.face.Status;
 import io.understudy.node.history.Moves;
-import io.understudy.node.instance.Instances;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.report.NodeReport;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
-/** Puts together what faces show: configuration, situation, and what the peers told. */
+/** Puts together what faces show: members and groups, and of each instance one {@link Sighting}. */
 public record ClusterViews(
         NodeConfiguration node,
         Recoveries recoveries,
@@ -90,6 +75,10 @@ public record ClusterViews(
     /** The configuration is read once: an instance may be taken out of it meanwhile. */
     private ClusterView view(List<GroupConfiguration> groups) {
         VoterState voters = voters();
+        Map<String, Sighting> sightings = new HashMap<>();
+        for (GroupConfiguration group : groups) {
+            group.instances().forEach(i -> sightings.put(i.name().value(), sight(i, voters)));
+        }
         ClusterView view =
                 new ClusterView(
                         node.clusterName(),
@@ -100,36 +89,25 @@ public record ClusterViews(
                         voters.redundant(),
                         voters.problem().orElse(null),
                         node.members().stream().map(m -> member(m, voters)).toList(),
-                        groups.stream().map(this::group).toList(),
+                        groups.stream().map(g -> group(g, sightings)).toList(),
                         null);
         return view.with(
                 (group, instance) ->
                         instance.with(
-                                headline(view, groups, group, instance),
+                                remembered.headline(
+                                        view, group, instance, sightings.get(instance.name())),
                                 LossPreview.shownIn(view, group, instance)));
     }
 
-    private Headline headline(
-            ClusterView view,
-            List<GroupConfiguration> groups,
-            ClusterView.Group group,
-            ClusterView.Instance instance) {
-        InstanceConfiguration i =
-                groups.stream()
-                        .flatMap(g -> g.instances().stream())
-                        .filter(one -> one.name().value().equals(instance.name()))
-                        .findFirst()
-                        .orElseThrow();
-        List<NodeWord> words =
-                Stream.of(i.home(), i.backup()).distinct().map(n -> word(n, i)).toList();
-        String advice = PairStates.derive(pair(i)).home().advice();
-        return remembered.headline(view, group, instance, advice, words);
-    }
-
-    private NodeWord word(NodeName n, InstanceConfiguration i) {
-        return seen(n, i)
-                .map(o -> new NodeWord(n.value(), o.phase().name(), o.stops(), o.trouble()))
-                .orElseGet(() -> new NodeWord(n.value(), null, List.of(), null));
+    private Sighting sight(InstanceConfiguration i, VoterState voters) {
+        return new Sighting(
+                node.name(),
+                i,
+                recoveries.loop(i.name()),
+                n -> ofInstance(n, i),
+                this::isHeard,
+                maintenance.of(i.name()),
+                voters);
     }
 
     /** Returns for how long the standby has lacked something; null where nobody can tell. */
@@ -230,7 +208,7 @@ public record ClusterViews(
                         .loop(i.name())
                         .filter(loop -> loop.situation().phase() == Phase.ACTIVE)
                         .isPresent()
-                : serves(seen(n, i));
+                : Sighting.serves(seen(n, i));
     }
 
     /** Returns whether {@code n} serves {@code i} with a part that has failed. Cheap as well. */
@@ -252,17 +230,13 @@ public record ClusterViews(
         return recoveries.loop(i.name()).map(InstanceLoop::obstacles).orElse(Set.of());
     }
 
-    private ClusterView.Group group(GroupConfiguration g) {
+    private ClusterView.Group group(GroupConfiguration g, Map<String, Sighting> sightings) {
+        List<Sighting> own =
+                g.instances().stream().map(i -> sightings.get(i.name().value())).toList();
         List<ClusterView.NodeState> states = new ArrayList<>();
         for (NodeName n : g.nodes()) {
-            Optional<NodeStatus> worst = Optional.empty();
-            for (InstanceConfiguration i : g.instances()) {
-                if (i.concerns(n)) {
-                    PairSituation pair = pair(i);
-                    NodeStatus one = PairStates.derive(pair).of(pair, n);
-                    worst = Optional.of(worst.map(w -> PairStates.graver(w, one)).orElse(one));
-                }
-            }
+            Optional<NodeStatus> worst =
+                    own.stream().flatMap(s -> s.status(n).stream()).reduce(PairStates::graver);
             worst.ifPresent(
                     s ->
                             states.add(
@@ -284,44 +258,8 @@ public record ClusterViews(
                 g.onQuorumLoss().name(),
                 g.nodes().stream().map(NodeName::value).toList(),
                 states,
-                g.instances().stream().map(i -> instance(g, i)).toList(),
+                own.stream().map(s -> s.view(g, moves, nanos.getAsLong(), wall.instant())).toList(),
                 g.timers().byKey());
-    }
-
-    private static List<ClusterView.Action> actions(List<Buttons.Offer> offers) {
-        return offers.stream()
-                .map(o -> new ClusterView.Action(o.action().name(), o.offered(), o.why()))
-                .toList();
-    }
-
-    private PairSituation pair(InstanceConfiguration i) {
-        // "none" spreads users by hand; the instances are looked after all the same.
-        return PairSituation.of(
-                i.home(),
-                i.backup(),
-                known(i).ledger(),
-                holder(i),
-                facts(i.home(), i),
-                facts(i.backup(), i),
-                true,
-                voters().majority(),
-                maintenance.of(i.name()).isPresent(),
-                !i.databases().isEmpty());
-    }
-
-    private NodeFacts facts(NodeName n, InstanceConfiguration i) {
-        if (!n.equals(node.name()) && peering.heartbeat().facts(n).contact() != Contact.HEARD) {
-            return NodeFacts.unseen();
-        }
-        return ofInstance(n, i)
-                .map(
-                        of ->
-                                new NodeFacts(
-                                        Optional.of(of.nodePhase()),
-                                        of.able() || of.phase() != Phase.STANDBY && !of.failed(),
-                                        of.databaseFailed(),
-                                        of.restarted()))
-                .orElse(NodeFacts.unseen());
     }
 
     private Optional<NodeReport.OfInstance> ofInstance(NodeName n, InstanceConfiguration i) {
@@ -331,149 +269,11 @@ public record ClusterViews(
         return report(n).map(r -> r.instances().get(i.name().value()));
     }
 
-    private Optional<NodeName> holder(InstanceConfiguration i) {
-        Optional<InstanceLoop> loop = recoveries.loop(i.name());
-        if (loop.filter(l -> l.situation().held()).isPresent()) {
-            return Optional.of(node.name());
-        }
-        return known(i).holder();
-    }
-
-    private ClusterView.Instance instance(GroupConfiguration g, InstanceConfiguration i) {
-        Optional<InstanceLoop> loop = recoveries.loop(i.name());
-        Optional<Situation> s = loop.map(InstanceLoop::situation);
-        Optional<LedgerEntry> ledger = known(i).ledger();
-        boolean held = s.filter(Situation::held).isPresent();
-        Optional<NodeReport.OfInstance> home = seen(i.home(), i);
-        Optional<NodeReport.OfInstance> backup = i.alone() ? Optional.empty() : seen(i.backup(), i);
-        Optional<NodeName> active =
-                serves(home)
-                        ? Optional.of(i.home())
-                        : serves(backup) ? Optional.of(i.backup()) : Optional.empty();
-        boolean homeAlone = backup.isEmpty() && home.isPresent();
-        // Where nobody serves: of whom there is something to tell.
-        NodeName standby = active.map(i::peerOf).orElse(homeAlone ? i.home() : i.backup());
-        Set<String> obstacles = i.alone() ? Set.of() : obstacles(i, standby, active, ledger, loop);
-        List<Buttons.Offer> offers = Buttons.offers(pair(i));
-        boolean automatic = g.failover() == GroupConfiguration.Mode.AUTOMATIC;
-        List<ClusterView.Service> services = new ArrayList<>();
-        List<ClusterView.Database> databases = new ArrayList<>();
-        List<NodeReport.OfInstance> told = Stream.concat(home.stream(), backup.stream()).toList();
-        told.forEach(o -> services.addAll(o.services()));
-        told.forEach(o -> databases.addAll(o.databases()));
-        return new ClusterView.Instance(
-                i.name().value(),
-                i.home().value(),
-                i.backup().value(),
-                ledger.map(e -> e.assigned().value()).orElse(i.home().value()),
-                holder(i).map(NodeName::value).orElse(null),
-                active.map(NodeName::value).orElse(null),
-                known(i).epoch().value(),
-                false,
-                held ? (s.get().validUntil().nanos() - nanos.getAsLong()) / 1_000_000 : null,
-                s.map(x -> x.phase().name()).orElse(null),
-                ledger.map(LedgerEntry::reason).orElse(Reason.NORMAL).name(),
-                ledger.map(LedgerEntry::parked).orElse(false),
-                maintenance.of(i.name()).map(this::hold).orElse(null),
-                Instances.protection(i, ledger),
-                ledger.map(e -> e.inSyncSorted().stream().map(NodeName::value).sorted().toList())
-                        .orElse(List.of()),
-                i.alone() ? null : standby.value(),
-                !i.alone() && obstacles.isEmpty(),
-                Causes.first(obstacles),
-                i.addresses(),
-                told.stream().flatMap(o -> o.addresses().stream()).toList(),
-                told.stream().flatMap(o -> Stream.ofNullable(o.ports())).toList(),
-                actions(offers),
-                services,
-                databases,
-                Takeovers.of(
-                        g.timers(),
-                        Instances.mayServe(i, standby, ledger),
-                        active.map(NodeName::value).orElse(null),
-                        databases),
-                moves.last(i.name()).orElse(null),
-                Instances.withoutStandby(i),
-                List.of(),
-                Buttons.remedy(offers, active.isPresent(), automatic).map(Enum::name).orElse(null),
-                i.copies().isPresent(),
-                i.copies().filter(CopyPlan::cold).isPresent(),
-                told.stream().flatMap(o -> o.waiting().stream()).toList(),
-                null);
-    }
-
-    private Known known(InstanceConfiguration i) {
-        return Known.of(
-                recoveries.loop(i.name()), ofInstance(i.home(), i), ofInstance(i.backup(), i));
-    }
-
-    private ClusterView.Hold hold(Hold hold) {
-        return new ClusterView.Hold(
-                hold.by(),
-                hold.reason(),
-                hold.since().toString(),
-                hold.until().toString(),
-                Duration.between(wall.instant(), hold.until()).toMillis());
-    }
-
     private Optional<NodeReport.OfInstance> seen(NodeName n, InstanceConfiguration i) {
-        return n.equals(node.name()) || peering.heartbeat().facts(n).contact() == Contact.HEARD
-                ? ofInstance(n, i)
-                : Optional.empty();
+        return isHeard(n) ? ofInstance(n, i) : Optional.empty();
     }
 
-    private static boolean serves(Optional<NodeReport.OfInstance> of) {
-        return of.filter(o -> o.phase() == Phase.ACTIVE).isPresent();
-    }
-
-    /** What would keep the standby from taking over if the active one failed now. */
-    private Set<String> obstacles(
-            InstanceConfiguration i,
-            NodeName standby,
-            Optional<NodeName> active,
-            Optional<LedgerEntry> ledger,
-            Optional<InstanceLoop> loop) {
-        Set<String> found = new TreeSet<>();
-        if (active.filter(a -> !survivesWithout(a)).isPresent()) {
-            found.add("NOT_REDUNDANT");
-        }
-        if (standby.equals(node.name()) && loop.isPresent()) {
-            for (Obstacle o : loop.get().obstacles()) {
-                found.add(o.name());
-            }
-            if (active.isPresent()) {
-                // The holder's living is what failover waits for, not what hinders it.
-                found.remove(Obstacle.HOLDER_LIVES.name());
-            }
-            if (!voters().majority()) {
-                // A standby that hears the holder renew has asked no voter.
-                found.add(Obstacle.NO_MAJORITY.name());
-            }
-            return found;
-        }
-        if (maintenance.of(i.name()).isPresent()) {
-            found.add(Obstacle.HELD.name());
-        }
-        Optional<NodeReport.OfInstance> of = seen(standby, i);
-        if (of.isEmpty()) {
-            found.add("PEER_NOT_HEARD");
-        } else if (!of.get().able()) {
-            found.add("PEER_NOT_ABLE");
-            of.get().services().stream()
-                    .filter(s -> s.critical() && s.condition().equals("FAILED"))
-                    .map(s -> Obstacle.ofFailed(s.name()).name())
-                    .distinct()
-                    .forEach(found::add);
-        }
-        if (!Instances.mayServe(i, standby, ledger)) {
-            boolean data = !i.databases().isEmpty();
-            found.add((data ? Obstacle.NOT_IN_SYNC : Obstacle.PINNED).name());
-        }
-        return found;
-    }
-
-    private boolean survivesWithout(NodeName active) {
-        return Redundancy.survives(
-                voters().voting().stream().map(NodeName::value).toList(), active.value());
+    private boolean isHeard(NodeName n) {
+        return n.equals(node.name()) || peering.heartbeat().facts(n).contact() == Contact.HEARD;
     }
 }

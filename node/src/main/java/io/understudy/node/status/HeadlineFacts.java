@@ -1,14 +1,12 @@
 package io.understudy.node.status;
 
 import io.understudy.core.explain.Headlines;
-import io.understudy.core.explain.NodeWord;
 import io.understudy.core.explain.Observed;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
 import io.understudy.node.configuration.RecentChanges;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,8 +57,7 @@ public final class HeadlineFacts {
             ClusterView view,
             ClusterView.Group group,
             ClusterView.Instance instance,
-            String advice,
-            List<NodeWord> words) {
+            Sighting sighting) {
         InstanceName name = InstanceName.of(instance.name());
         long now = nanos.getAsLong();
         Headline headline =
@@ -69,8 +66,8 @@ public final class HeadlineFacts {
                                 view,
                                 group,
                                 instance,
-                                advice,
-                                words,
+                                sighting.advice(),
+                                sighting.words(),
                                 ages(instance.name()),
                                 outages.unserved(name, now)
                                         .map(TimeUnit.NANOSECONDS::toMillis)

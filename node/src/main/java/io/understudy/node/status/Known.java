@@ -5,7 +5,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
-import io.understudy.node.recovery.InstanceLoop;
+import io.understudy.core.recovery.Situation;
 import io.understudy.node.report.NodeReport;
 import java.time.Duration;
 import java.util.Comparator;
@@ -17,14 +17,14 @@ import java.util.stream.Stream;
  * What this node knows of an instance's lease and ledger: from its own loop, or, where it has no
  * part in the instance, by the word of the two nodes that have.
  */
-public record Known(Optional<LedgerEntry> ledger, Lease lease) {
+record Known(Optional<LedgerEntry> ledger, Lease lease) {
 
     static Known of(
-            Optional<InstanceLoop> loop,
+            Optional<Situation> own,
             Optional<NodeReport.OfInstance> home,
             Optional<NodeReport.OfInstance> backup) {
-        if (loop.isPresent()) {
-            return new Known(loop.get().situation().ledger(), loop.get().situation().lease());
+        if (own.isPresent()) {
+            return new Known(own.get().ledger(), own.get().lease());
         }
         Optional<LedgerEntry> newest =
                 Stream.of(home, backup)

@@ -1,6 +1,7 @@
 package io.understudy.web.instance;
 
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.OperationView;
@@ -46,7 +47,7 @@ import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement
 public class InstanceResource {
 
     private static final String ACTIONS =
-            Arrays.stream(OperatorCommand.Kind.values())
+            Arrays.stream(OperatorAction.values())
                     .map(kind -> kind.name().toLowerCase(Locale.ROOT))
                     .collect(Collectors.joining(", "));
 
@@ -74,7 +75,7 @@ public class InstanceResource {
             @Context HttpServletRequest request,
             @Context UriInfo uri)
             throws RefusedException {
-        OperatorCommand.Kind kind = kind(action);
+        OperatorAction kind = kind(action);
         AuditNote.comment(request, comment(body));
         boolean acceptLoss = body != null && Boolean.TRUE.equals(body.acceptLoss());
         if (acceptLoss) {
@@ -184,9 +185,9 @@ public class InstanceResource {
         return Response.status(yes ? 200 : 503).entity(yes ? "yes\n" : "no\n").build();
     }
 
-    private static OperatorCommand.Kind kind(String action) throws RefusedException {
-        Optional<OperatorCommand.Kind> kind =
-                Arrays.stream(OperatorCommand.Kind.values())
+    private static OperatorAction kind(String action) throws RefusedException {
+        Optional<OperatorAction> kind =
+                Arrays.stream(OperatorAction.values())
                         .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(action))
                         .findFirst();
         return kind.orElseThrow(

@@ -10,6 +10,7 @@ import io.understudy.core.ledger.Reason;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.EventCode;
 import io.understudy.core.recovery.Obstacle;
+import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.state.NodePhase;
@@ -17,7 +18,6 @@ import io.understudy.core.state.NodeState;
 import io.understudy.core.state.PairState;
 import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timer;
-import io.understudy.node.face.OperatorCommand;
 import io.understudy.web.security.PermissionTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,7 +126,7 @@ class TextsTest {
         check("role", DatabaseRole.values(), missing);
         check("replication", ReplicationMode.values(), missing);
         check("contact", Contact.values(), missing);
-        check("action", OperatorCommand.Kind.values(), missing);
+        check("action", OperatorAction.values(), missing);
         check("state", NodeState.values(), missing);
         check("pair-state", PairState.values(), missing);
         check("here", NodePhase.values(), missing);
@@ -134,7 +134,7 @@ class TextsTest {
         check("phase", Phase.values(), missing);
         check("obstacle", Obstacle.values(), missing);
         check("event", EventCode.values(), missing);
-        check("confirm", OperatorCommand.Kind.values(), missing);
+        check("confirm", OperatorAction.values(), missing);
         check("action", CopyRequest.Kind.values(), missing);
         check("fault", Outage.Fault.values(), missing);
         Timer.keys().stream()
