@@ -1,12 +1,12 @@
 package io.understudy.presence.ejabberd;
 
 /** The place of a copy of the database, as ejabberd is told it. */
-public record DatabasePlace(String host, int port) {
+public record DatabaseAddress(String host, int port) {
 
     /** Reads {@code HOST:PORT}. */
-    public static DatabasePlace of(String text) {
+    public static DatabaseAddress of(String text) {
         int colon = text.lastIndexOf(':');
-        return new DatabasePlace(
+        return new DatabaseAddress(
                 text.substring(0, colon).replaceAll("[\\[\\]]", ""),
                 Integer.parseInt(text.substring(colon + 1)));
     }

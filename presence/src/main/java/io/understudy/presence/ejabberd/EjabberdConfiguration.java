@@ -22,7 +22,7 @@ final class EjabberdConfiguration {
      * @param database {@code HOST} of a copy; the server is told the right one before it lets
      *     anybody in
      */
-    static String of(PresenceSettings settings, Path certificate, DatabasePlace database)
+    static String of(PresenceSettings settings, Path certificate, DatabaseAddress database)
             throws IOException {
         return """
                 hosts: [%s]

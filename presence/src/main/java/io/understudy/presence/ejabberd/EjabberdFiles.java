@@ -67,7 +67,7 @@ public final class EjabberdFiles {
      * @return what starts ejabberd from them
      * @throws IOException if something is missing; the message says what to do
      */
-    public ProcessBuilder prepare(String address, DatabasePlace database)
+    public ProcessBuilder prepare(String address, DatabaseAddress database)
             throws IOException, InterruptedException {
         Path installed = installed();
         InetAddress own = InetAddress.getByName(address);

@@ -11,8 +11,8 @@ import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.store.ServerBook;
 import io.understudy.presence.user.UserBook;
 import io.understudy.presence.view.PresenceState;
+import io.understudy.presence.view.PresenceUserOrder;
 import io.understudy.presence.view.UserHome;
-import io.understudy.presence.view.UserOrder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -49,10 +49,10 @@ final class ConsoleRoutes implements PartRoutes {
                                                 i.limit())),
                         Map.entry(
                                 "POST users",
-                                i -> users.put(i.name(), i.as(UserOrder.class), true)),
+                                i -> users.put(i.name(), i.as(PresenceUserOrder.class), true)),
                         Map.entry(
                                 "PUT users",
-                                i -> users.put(i.name(), i.as(UserOrder.class), false)),
+                                i -> users.put(i.name(), i.as(PresenceUserOrder.class), false)),
                         Map.entry(
                                 "DELETE users",
                                 i -> {

@@ -1,7 +1,7 @@
 package io.understudy.presence.server;
 
 import io.understudy.part.told.ToldState;
-import io.understudy.presence.ejabberd.DatabasePlace;
+import io.understudy.presence.ejabberd.DatabaseAddress;
 import io.understudy.presence.ejabberd.Ejabberd;
 import io.understudy.presence.ejabberd.EjabberdFiles;
 import io.understudy.presence.ejabberd.HostCommand;
@@ -113,8 +113,8 @@ final class ServerKeeper implements Closeable {
 
     private void start() throws InterruptedException {
         try {
-            DatabasePlace database =
-                    DatabasePlace.of(told.writable().orElse(settings.database().addresses()));
+            DatabaseAddress database =
+                    DatabaseAddress.of(told.writable().orElse(settings.database().addresses()));
             Ejabberd started =
                     new Ejabberd(
                             new EjabberdFiles(settings)

@@ -1,7 +1,7 @@
 package io.understudy.presence.server;
 
 import io.understudy.part.told.ToldState;
-import io.understudy.presence.ejabberd.DatabasePlace;
+import io.understudy.presence.ejabberd.DatabaseAddress;
 import io.understudy.presence.ejabberd.Ejabberd;
 import io.understudy.presence.ejabberd.EjabberdFiles;
 import io.understudy.presence.home.GroupHomes;
@@ -123,7 +123,7 @@ final class ServerOrders {
         boolean dual = booked.map(one -> one.wishes().dual()).orElse(false);
         boolean drained = booked.map(one -> one.wishes().drained()).orElse(false);
         Map<String, Object> state = new HashMap<>();
-        state.put("database", told.writable().map(DatabasePlace::of).orElse(null));
+        state.put("database", told.writable().map(DatabaseAddress::of).orElse(null));
         state.put("peer", told.otherAddress().map(EjabberdFiles::nodeAt).orElse(""));
         state.put("loginsPerSecond", settings.loginsPerSecond());
         state.put("dual", dual && !drained);

@@ -14,7 +14,7 @@ public final class PresenceTables {
 
     /** The presence service's own. */
     public static final Schema SCHEMA =
-            new Schema(PresenceTables.class, "understudy_presence_version", 1);
+            new Schema(PresenceTables.class, "understudy_presence_version", 2);
 
     private static final long LOCK = 0x1dea_aab1L;
     private static final int TIDIED_AT_ONCE = 20_000;
@@ -33,12 +33,15 @@ public final class PresenceTables {
         connection.commit();
     }
 
-    /** Forgets messages that were delivered so long ago that no client repeats them. */
+    /** Forgets messages that no client repeats any more, and the contacts of removed users. */
     public static void tidy(Connection connection) throws SQLException {
         BoundSql.change(
                 connection,
                 "DELETE FROM understudy_presence_mail WHERE id IN (SELECT id FROM understudy_presence_mail"
                         + " WHERE delivered < now() - interval '1 hour' LIMIT ? FOR UPDATE SKIP LOCKED)",
                 TIDIED_AT_ONCE);
+        BoundSql.change(
+                connection,
+                "DELETE FROM understudy_presence_parted WHERE removed < now() - interval '1 hour'");
     }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The users, as a spreadsheet or a form brings them. */
-public final class UserRows implements RowStore<UserRows.PresenceRow> {
+public final class PresenceUserRows implements RowStore<PresenceUserRows.PresenceRow> {
 
     /** So many users a pair takes. */
     static final int MOST = 100_000;
@@ -51,7 +51,8 @@ public final class UserRows implements RowStore<UserRows.PresenceRow> {
      * @param directory whether users may be without a password here
      * @param random empty for a preview, which spares the work on new users' passwords
      */
-    UserRows(Connection connection, String domain, boolean directory, Optional<SecureRandom> random)
+    PresenceUserRows(
+            Connection connection, String domain, boolean directory, Optional<SecureRandom> random)
             throws SQLException {
         this.domain = domain;
         this.directory = directory;
@@ -168,6 +169,11 @@ public final class UserRows implements RowStore<UserRows.PresenceRow> {
             return;
         }
         List<String> addresses = names.stream().map(name -> name + "@" + domain).toList();
+        BoundSql.change(
+                connection,
+                "INSERT INTO understudy_presence_parted (name, contact) SELECT username, jid"
+                        + " FROM rosterusers WHERE username = ANY (?) AND subscription IN ('B', 'F')",
+                names);
         for (String table : List.of("rosterusers", "rostergroups")) {
             BoundSql.change(
                     connection,

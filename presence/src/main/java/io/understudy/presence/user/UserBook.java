@@ -7,8 +7,8 @@ import io.understudy.part.sheet.SheetWriter;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.Connections;
 import io.understudy.presence.view.PresenceUser;
+import io.understudy.presence.view.PresenceUserOrder;
 import io.understudy.presence.view.PresenceUsers;
-import io.understudy.presence.view.UserOrder;
 import java.security.SecureRandom;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -54,7 +54,7 @@ public final class UserBook {
      */
     public PresenceUsers find(String text, String home, String after, int limit)
             throws SQLException {
-        String wanted = UserRows.key(text, domain);
+        String wanted = PresenceUserRows.key(text, domain);
         return connections.read(
                 c -> {
                     List<PresenceUser> found =
@@ -88,16 +88,17 @@ public final class UserBook {
      *
      * @param isNew whether the name must be free; else it must be taken
      */
-    public PresenceUser put(String given, UserOrder order, boolean isNew)
+    public PresenceUser put(String given, PresenceUserOrder order, boolean isNew)
             throws SQLException, PartRefusal {
-        String name = UserRows.key(given, domain);
+        String name = PresenceUserRows.key(given, domain);
         Map<String, String> cells = new HashMap<>();
         Optional.ofNullable(order.password()).ifPresent(one -> cells.put("password", one));
         Optional.ofNullable(order.home()).ifPresent(one -> cells.put("home", one));
         return connections.change(
                 c -> {
-                    UserRows rows = new UserRows(c, domain, directory, Optional.of(random));
-                    UserRows.PresenceRow former = rows.load(c, List.of(name)).get(name);
+                    PresenceUserRows rows =
+                            new PresenceUserRows(c, domain, directory, Optional.of(random));
+                    PresenceUserRows.PresenceRow former = rows.load(c, List.of(name)).get(name);
                     if (isNew && former != null) {
                         throw new PartRefusal(
                                 PartRefusal.Kind.NAME_TAKEN, "presence-user-there", name);
@@ -106,7 +107,7 @@ public final class UserBook {
                         throw unknown(name);
                     }
                     FieldReader fields = new FieldReader(0);
-                    UserRows.PresenceRow next = rows.read(fields, name, cells, former);
+                    PresenceUserRows.PresenceRow next = rows.read(fields, name, cells, former);
                     if (!fields.faults().isEmpty()) {
                         throw fields.refusal();
                     }
@@ -122,10 +123,11 @@ public final class UserBook {
 
     /** Removes a user with roster and mail; the user's sessions end. */
     public void remove(String given) throws SQLException, PartRefusal {
-        String name = UserRows.key(given, domain);
+        String name = PresenceUserRows.key(given, domain);
         connections.change(
                 c -> {
-                    UserRows rows = new UserRows(c, domain, directory, Optional.empty());
+                    PresenceUserRows rows =
+                            new PresenceUserRows(c, domain, directory, Optional.empty());
                     if (rows.load(c, List.of(name)).isEmpty()) {
                         throw unknown(name);
                     }
@@ -150,7 +152,9 @@ public final class UserBook {
                         new SheetImport(
                                 connections,
                                 IMPORTS,
-                                Map.of("users", new UserRows(c, domain, directory, salts))));
+                                Map.of(
+                                        "users",
+                                        new PresenceUserRows(c, domain, directory, salts))));
     }
 
     /** Returns all users as CSV, with the address that each one's client is to be given. */

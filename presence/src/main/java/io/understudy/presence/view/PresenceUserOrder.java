@@ -5,10 +5,10 @@ package io.understudy.presence.view;
  *
  * @param home the instance; empty to have one chosen
  */
-public record UserOrder(String password, String home) {
+public record PresenceUserOrder(String password, String home) {
 
     @Override
     public String toString() {
-        return "UserOrder[home=" + home + "]";
+        return "PresenceUserOrder[home=" + home + "]";
     }
 }

@@ -142,6 +142,7 @@ revise(Known) ->
 
 follow(#here{pid = Pid, scram = Scram}, {<<>>, Scram}) -> Pid ! {understudy_end, homeless()};
 follow(#here{pid = Pid, scram = Scram}, {Home, Scram}) -> set(Pid, #here.home, Home);
+follow(#here{pid = Pid}, none) -> Pid ! understudy_removed;
 follow(#here{pid = Pid}, _) -> Pid ! {understudy_end, xmpp:serr_not_authorized()}.
 
 set(Pid, Field, Value) -> ets:update_element(?MODULE, Pid, {Field, Value}).
@@ -247,6 +248,9 @@ end_inactive() ->
 
 info(State, {understudy_end, Why}) ->
     {stop, ejabberd_c2s:send(State, Why)};
+info(#{jid := Jid} = State, understudy_removed) ->
+    is_map_key(pres_last, State) andalso part(Jid),
+    {stop, ejabberd_c2s:send(State, xmpp:serr_not_authorized())};
 info(State, {understudy_leave, #{<<"host">> := Host, <<"port">> := Port}, Deadline} = Leave) ->
     Late = erlang:monotonic_time(millisecond) > Deadline,
     case Late orelse understudy_mailbox:is_settled(State) of
@@ -258,6 +262,14 @@ info(State, {understudy_leave, #{<<"host">> := Host, <<"port">> := Port}, Deadli
     end;
 info(State, _Other) ->
     State.
+
+%% The roster by which ejabberd would tell contacts of the session's end has gone with its user.
+part(#jid{luser = User} = Jid) ->
+    spawn(fun() ->
+        [ejabberd_router:route(#presence{type = unavailable, from = Jid, to = jid:decode(Contact)})
+         || [Contact] <- understudy_sql:rows(["SELECT DISTINCT contact FROM understudy_presence_parted"
+                                              " WHERE name = ", understudy_sql:text(User)])]
+    end).
 
 place(Host) ->
     case inet:parse_address(binary_to_list(Host)) of

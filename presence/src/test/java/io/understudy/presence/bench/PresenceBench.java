@@ -7,14 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.PartPostgres;
-import io.understudy.presence.ejabberd.DatabasePlace;
+import io.understudy.presence.ejabberd.DatabaseAddress;
 import io.understudy.presence.home.GroupHomes;
 import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.server.PresenceService;
 import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.view.PresenceServer;
 import io.understudy.presence.view.PresenceState;
-import io.understudy.presence.view.UserOrder;
+import io.understudy.presence.view.PresenceUserOrder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
@@ -126,7 +126,7 @@ public final class PresenceBench implements AutoCloseable {
         }
         PartDatabase database = postgres.place();
         tell(node, database.addresses());
-        DatabasePlace place = DatabasePlace.of(database.addresses());
+        DatabaseAddress place = DatabaseAddress.of(database.addresses());
         Map<String, String> environment =
                 Map.of(
                         "OWN",
@@ -235,7 +235,7 @@ public final class PresenceBench implements AutoCloseable {
 
     /** Adds a user at a home; with an empty one it is chosen. */
     public void add(String name, String home) throws Exception {
-        ask("POST", "users/" + name, new UserOrder(ChatSite.PASSWORD, home));
+        ask("POST", "users/" + name, new PresenceUserOrder(ChatSite.PASSWORD, home));
     }
 
     /** Returns a session of a user at a node or a home, which has not appeared yet. */

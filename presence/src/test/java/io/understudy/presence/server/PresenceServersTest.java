@@ -21,8 +21,8 @@ import io.understudy.presence.bench.ChatSite;
 import io.understudy.presence.bench.PresenceBench;
 import io.understudy.presence.bench.SmackUser;
 import io.understudy.presence.home.ServedHomes;
+import io.understudy.presence.view.PresenceUserOrder;
 import io.understudy.presence.view.UserHome;
-import io.understudy.presence.view.UserOrder;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -156,14 +156,14 @@ class PresenceServersTest {
     @Test
     void aWrongUserIsRefusedWithItsCause() throws Exception {
         bench.add("there", "");
-        Map<String, UserOrder> wrong =
+        Map<String, PresenceUserOrder> wrong =
                 Map.of(
-                        "there presence-user-there", new UserOrder(ChatSite.PASSWORD, null),
-                        "a%20b NO_USER_NAME", new UserOrder(ChatSite.PASSWORD, null),
-                        "x@other.test NO_USER_NAME", new UserOrder(ChatSite.PASSWORD, null),
-                        "new TOO_SHORT", new UserOrder("short", null),
-                        "new UNKNOWN", new UserOrder(ChatSite.PASSWORD, "nowhere"));
-        for (Map.Entry<String, UserOrder> one : wrong.entrySet()) {
+                        "there presence-user-there", new PresenceUserOrder(ChatSite.PASSWORD, null),
+                        "a%20b NO_USER_NAME", new PresenceUserOrder(ChatSite.PASSWORD, null),
+                        "x@other.test NO_USER_NAME", new PresenceUserOrder(ChatSite.PASSWORD, null),
+                        "new TOO_SHORT", new PresenceUserOrder("short", null),
+                        "new UNKNOWN", new PresenceUserOrder(ChatSite.PASSWORD, "nowhere"));
+        for (Map.Entry<String, PresenceUserOrder> one : wrong.entrySet()) {
             String[] words = one.getKey().split(" ", 2);
             String answer = bench.answer("POST", "users/" + words[0], one.getValue()).body();
             assertTrue(answer.contains(words[1]), answer);
@@ -195,7 +195,7 @@ class PresenceServersTest {
                     "2",
                     postgres.query(
                             "SELECT count(*) FROM rosterusers WHERE username IN ('one', 'other')"));
-            bench.ask("PUT", "users/one", new UserOrder("another password", null));
+            bench.ask("PUT", "users/one", new PresenceUserOrder("another password", null));
             one.await("<not-authorized");
             bench.ask("DELETE", "users/one", "");
             assertEquals(
@@ -203,6 +203,24 @@ class PresenceServersTest {
                     postgres.query(
                             "SELECT count(*) FROM rosterusers WHERE username IN ('one', 'other')"));
             assertEquals(0, other.sees("one"));
+        }
+    }
+
+    @Test
+    void aUserWhoIsRemovedDuringASessionIsShownAsGoneAtTheOtherServer() throws Exception {
+        bench.add("one", A);
+        bench.add("other", B);
+        try (BareStream one = present("one", A);
+                BareStream other = present("other", B)) {
+            other.say("<presence type='subscribe' to='one@chat.test'/>");
+            one.await("type='subscribe'");
+            one.say("<presence type='subscribed' to='other@chat.test'/>");
+            other.await("from='one@chat.test/");
+
+            bench.ask("DELETE", "users/one", "");
+
+            one.await("<not-authorized");
+            other.await("type='unavailable'");
         }
     }
 

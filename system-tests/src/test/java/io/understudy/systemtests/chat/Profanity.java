@@ -18,6 +18,12 @@ import org.junit.jupiter.api.Assumptions;
  */
 public final class Profanity implements AutoCloseable {
 
+    /**
+     * Longer than a failover on a busy host. After an attempt that is refused it does not resume,
+     * and gets again what was on its way.
+     */
+    private static final int RECONNECT_SECONDS = 8;
+
     private final Path directory;
     private final Process terminal;
 
@@ -34,7 +40,8 @@ public final class Profanity implements AutoCloseable {
                 "[test]\nenabled=true\njid=%s@%s\npassword=%s\nserver=%s\nport=%d\ntls.policy=trust\nresource=terminal\n"
                         .formatted(name, ChatSite.DOMAIN, ChatSite.PASSWORD, host, port));
         Files.writeString(
-                own.resolve("profrc"), "[connection]\nreconnect=1\n[logging]\nchlog=true\n");
+                own.resolve("profrc"),
+                "[connection]\nreconnect=" + RECONNECT_SECONDS + "\n[logging]\nchlog=true\n");
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 "script",

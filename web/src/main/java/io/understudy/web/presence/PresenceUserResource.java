@@ -4,8 +4,8 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.part.view.PastImport;
 import io.understudy.part.view.SheetReport;
 import io.understudy.presence.view.PresenceUser;
+import io.understudy.presence.view.PresenceUserOrder;
 import io.understudy.presence.view.PresenceUsers;
-import io.understudy.presence.view.UserOrder;
 import io.understudy.web.json.TakesFile;
 import io.understudy.web.part.PartPath;
 import io.understudy.web.part.PartSheets;
@@ -81,7 +81,7 @@ public class PresenceUserResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Needs(PresencePart.CHANGE)
     @Operation(summary = "Add a user of the presence servers; without 'home' one is chosen")
-    public PresenceUser add(@PathParam("name") String name, UserOrder order)
+    public PresenceUser add(@PathParam("name") String name, PresenceUserOrder order)
             throws RefusedException {
         return part.ask("POST", "users/" + PartPath.word(name), order, PresenceUser.class);
     }
@@ -94,7 +94,7 @@ public class PresenceUserResource {
     @Operation(
             summary =
                     "Give a user another password, which ends the user's sessions, or another home")
-    public PresenceUser change(@PathParam("name") String name, UserOrder order)
+    public PresenceUser change(@PathParam("name") String name, PresenceUserOrder order)
             throws RefusedException {
         return part.ask("PUT", "users/" + PartPath.word(name), order, PresenceUser.class);
     }
