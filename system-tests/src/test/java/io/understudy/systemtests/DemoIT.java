@@ -101,8 +101,8 @@ class DemoIT {
                                 Optional.of(login(radius, user[0], password))
                                         .filter(answer -> !answer.isEmpty()));
         assertEquals("Access-Accept", after, "the first answer of the other node");
-        said("(Switch: \\d+ logins), 0 refused");
         int before = words().length();
+        said("(?s)^.{" + before + "}.*(Switch: \\d+ logins), 0 refused");
         String[] reports =
                 said("(?s)^.{" + before + "}.*Products: (\\d+ reports acknowledged, \\d+) counted")
                         .split("\\D+");

@@ -41,6 +41,7 @@ final class LoginStory {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int ROUNDS_OF_GUEST = 20;
+    private static final int ROUNDS_OF_COUNT = 3;
     private static final long NOTABLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final DemoLayout layout;
@@ -222,6 +223,10 @@ final class LoginStory {
                 }
                 if (round++ % ROUNDS_OF_GUEST == 0) {
                     device.logIn(GUEST, passwords.get(GUEST));
+                }
+                // A failover between two requests holds up none, and so would not be told.
+                if (round % ROUNDS_OF_COUNT == 0) {
+                    tell.accept(count());
                 }
             }
         } catch (IOException e) {
