@@ -59,11 +59,6 @@ public record NodeConfiguration(
         return voters.contains(name);
     }
 
-    /** Returns the voters with their addresses. */
-    public List<Member> votingMembers() {
-        return members.stream().filter(m -> voters.contains(m.name())).toList();
-    }
-
     /**
      * Returns {@code address:port} at which the data grid looks for app servers: those of all
      * members, as a node file does not say which are witnesses. IPv6 addresses are in brackets.

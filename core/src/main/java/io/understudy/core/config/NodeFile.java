@@ -84,11 +84,6 @@ public final class NodeFile {
         KEYS.put(key, new Key(usual, usual, value));
     }
 
-    /** Returns the keys of a node file in their usual order. */
-    public static List<String> keys() {
-        return List.copyOf(KEYS.keySet());
-    }
-
     /**
      * Lays the environment over the properties: for each key of a node file the first of {@code
      * node.name}, {@code node_name} and {@code NODE_NAME} that the environment holds wins over the

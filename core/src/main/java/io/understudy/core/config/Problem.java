@@ -16,11 +16,6 @@ public record Problem(String field, Phrase problem, Phrase mend) {
 
     private static final Pattern LINE = Pattern.compile("\\bline ([0-9]+)");
 
-    /** Returns the problem under another key: {@code prefix} and a dot before the field. */
-    public Problem under(String prefix) {
-        return new Problem(field.isEmpty() ? prefix : prefix + "." + field, problem, mend);
-    }
-
     /** Returns all of it as one line for people, in their language. */
     public String in(Locale locale) {
         return Phrase.of("problem", place(field, locale), problem, mend).in(locale);

@@ -135,9 +135,11 @@ class NodeFileTest {
         file.put("cluster.voters", "beta,gamma,witness");
         assertFalse(NodeFile.read(file).orThrow().isVoter());
         assertTrue(NodeFile.read(file).orThrow().gridMembers().contains("10.77.0.4:22001"));
+        NodeConfiguration read = NodeFile.read(file).orThrow();
         assertEquals(
                 List.of("10.77.0.2", "10.77.0.4", "10.77.0.3"),
-                NodeFile.read(file).orThrow().votingMembers().stream()
+                read.members().stream()
+                        .filter(member -> read.voters().contains(member.name()))
                         .map(NodeConfiguration.Member::address)
                         .toList());
     }

@@ -10,15 +10,22 @@ import static com.tngtech.archunit.lang.conditions.ArchConditions.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Who may know whom, and what only a few may touch. Each rule's reason says the mend. */
@@ -252,6 +259,28 @@ class LayersTest {
                     .because("what a node has to tell it stands in the state file");
 
     @ArchTest
+    static final ArchRule ONLY_EJB_KNOWS_HAZELCAST =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.understudy.ejb..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("com.hazelcast..")
+                    .because("a node runs without it: ask io.understudy.node.access.WorkLock");
+
+    @ArchTest
+    static final ArchRule HAZELCAST_BY_PUBLIC_INTERFACES =
+            noClasses()
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(
+                            "com.hazelcast..impl..",
+                            "com.hazelcast.internal..",
+                            "com.hazelcast.spi..",
+                            "com.hazelcast.cp..")
+                    .because("each app server brings another version: use what all of them have");
+
+    @ArchTest
     static final ArchRule PACKAGES_ARE_FEATURES =
             noClasses()
                     .should()
@@ -325,6 +354,21 @@ class LayersTest {
                     .orShould()
                     .callMethod(Thread.class, "sleep", long.class, int.class)
                     .because("wait on a condition with a limit, or let an executor schedule it");
+
+    @ArchTest
+    static void noTwoFilesHaveOneName(JavaClasses all) {
+        Map<String, List<String>> byName =
+                all.stream()
+                        .filter(one -> one.isTopLevelClass() && !one.getName().endsWith("-info"))
+                        .collect(
+                                groupingBy(
+                                        JavaClass::getSimpleName,
+                                        mapping(JavaClass::getName, toList())));
+        assertEquals(
+                List.of(),
+                byName.values().stream().filter(same -> same.size() > 1).toList(),
+                "Rename one: readers and the OpenAPI document know a class by its simple name");
+    }
 
     private static DescribedPredicate<JavaCall<?>> asksTheWallClock() {
         DescribedPredicate<JavaCall<?>> now =

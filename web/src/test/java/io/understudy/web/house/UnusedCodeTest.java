@@ -33,9 +33,6 @@ class UnusedCodeTest {
 
     private static final String OURS = "io.understudy.";
 
-    /** Replaced as a whole before long. */
-    private static final List<String> PASSED_OVER = List.of("io.understudy.core.config.");
-
     /** Tables that pages under docs/ are compared with. */
     private static final Set<String> DOCUMENTED =
             Set.of(
@@ -87,7 +84,7 @@ class UnusedCodeTest {
             follow(left.poll());
         }
         Set<String> unused = new TreeSet<>();
-        classes.stream().filter(one -> !isPassedOver(one)).forEach(c -> addUnused(c, unused));
+        classes.forEach(c -> addUnused(c, unused));
         assertEquals(
                 "",
                 String.join("\n", unused),
@@ -96,10 +93,6 @@ class UnusedCodeTest {
 
     private static boolean isOurs(JavaClass one) {
         return one.getName().startsWith(OURS);
-    }
-
-    private static boolean isPassedOver(JavaClass one) {
-        return PASSED_OVER.stream().anyMatch(one.getName()::startsWith);
     }
 
     private static boolean isPassedOver(JavaCodeUnit unit) {
@@ -124,8 +117,7 @@ class UnusedCodeTest {
                         || isAnnotated(one)
                         || one.getMembers().stream().anyMatch(m -> isAnnotated(m));
         for (JavaCodeUnit unit : one.getCodeUnits()) {
-            if (isPassedOver(one)
-                    || isPassedOver(unit)
+            if (isPassedOver(unit)
                     || isAnnotated(unit)
                     || unit.getParameters().stream().anyMatch(p -> isAnnotated(p))
                     || made && unit.isConstructor()) {

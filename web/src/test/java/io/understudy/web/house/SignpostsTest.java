@@ -1,0 +1,46 @@
+package io.understudy.web.house;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The pages that lead a stranger through the code name packages and classes that are there. */
+class SignpostsTest {
+
+    private static final Pattern PLACE =
+            Pattern.compile(
+                    "`((?:core|cluster|host|node|ejb|batch|web|cli|part|aaa|devices|licences|presence)"
+                            + "(?:\\.[a-z]+)*(?:\\.[A-Z]\\w+)?)[`.]");
+
+    /** Keys of a node file look like packages. */
+    private static final List<String> KEYS = List.of("cluster.voters", "cluster.port");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"architecture.md", "ways.md"})
+    void eachPlaceThatAPageNamesIsThere(String page) throws IOException {
+        List<String> named =
+                PLACE.matcher(Files.readString(Path.of("..", "docs", page)))
+                        .results()
+                        .map(found -> found.group(1))
+                        .toList();
+
+        assertFalse(named.isEmpty());
+        assertEquals(
+                List.of(),
+                named.stream().filter(name -> !KEYS.contains(name) && !isThere(name)).toList(),
+                "Name the place where it lives today in docs/" + page);
+    }
+
+    private static boolean isThere(String name) {
+        String module = name.split("\\.", 2)[0];
+        Path place = Path.of("..", module, "src/main/java/io/understudy", name.replace('.', '/'));
+        return Files.isDirectory(place) || Files.exists(Path.of(place + ".java"));
+    }
+}
