@@ -32,7 +32,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Tests that take minutes carry the tag "slow" and run in the profile of that name only;
          "servers" are those with databases, clusters or browsers of their own: a quick look does
-         without. -->
+         without; bin/verify runs those of the "simulator" beside the others. -->
     <groups/>
     <excludedGroups>slow</excludedGroups>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

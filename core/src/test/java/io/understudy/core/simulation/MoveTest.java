@@ -18,9 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole moves, driven through the core, as they are timed. */
+@Tag("simulator")
 class MoveTest {
 
     private static final List<MovePhase> WITH_DATABASE =

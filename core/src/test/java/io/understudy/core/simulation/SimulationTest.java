@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Fault schedules by seed: a thousand by default, ten thousand in bin/verify. {@code
  * -Dunderstudy.seeds=N} sets how many, {@code -Dunderstudy.seed=S} replays one and tells its story.
  */
+@Tag("simulator")
 class SimulationTest {
 
     private static final long FIRST_SEED = 1;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Leases by votes under schedules by seed. {@code -Dunderstudy.seeds=N} sets how many, {@code
  * -Dunderstudy.votes.seed=S} replays one and tells its story.
  */
+@Tag("simulator")
 class VoteSimulationTest {
 
     @Test
