@@ -208,19 +208,22 @@ class PresenceServersTest {
 
     @Test
     void aUserWhoIsRemovedDuringASessionIsShownAsGoneAtTheOtherServer() throws Exception {
-        bench.add("one", A);
-        bench.add("other", B);
-        try (BareStream one = present("one", A);
-                BareStream other = present("other", B)) {
-            other.say("<presence type='subscribe' to='one@chat.test'/>");
-            one.await("type='subscribe'");
-            one.say("<presence type='subscribed' to='other@chat.test'/>");
-            other.await("from='one@chat.test/");
+        bench.add("leaver", A);
+        bench.add("contact", B);
+        // Not by asking: ejabberd tells the end of a session to those whom that session has let in.
+        postgres.query(
+                "INSERT INTO rosterusers"
+                        + " (username, jid, nick, subscription, ask, askmessage, server, subscribe)"
+                        + " VALUES ('leaver', 'contact@chat.test', '', 'F', 'N', '', 'N', ''),"
+                        + " ('contact', 'leaver@chat.test', '', 'T', 'N', '', 'N', '')");
+        try (BareStream contact = present("contact", B);
+                BareStream leaver = present("leaver", A)) {
+            contact.await("from='leaver@chat.test/");
 
-            bench.ask("DELETE", "users/one", "");
+            bench.ask("DELETE", "users/leaver", "");
 
-            one.await("<not-authorized");
-            other.await("type='unavailable'");
+            leaver.await("<not-authorized");
+            contact.await("type='unavailable'");
         }
     }
 
