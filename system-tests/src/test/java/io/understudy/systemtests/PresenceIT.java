@@ -109,7 +109,9 @@ class PresenceIT {
                                         "presence",
                                         settings)
                                 .replace("active-standby", "balanced")
-                                .replace("timers: fast", "timers: { stop-limit: 4m }")
+                                .replace(
+                                        "timers: fast",
+                                        "timers: { start-limit: 2m, stop-limit: 4m }")
                                 .replace("    databases:\n", users + "    databases:\n")
                         + "  - name: "
                         + SECOND
