@@ -1,8 +1,8 @@
 package io.understudy.cli;
 
+import io.understudy.cli.hostname.OwnName;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -32,7 +32,7 @@ public final class Foreground {
      */
     public static int run(Console console, String name, Path config, Start part) {
         try {
-            Closeable running = part.start(InetAddress.getLocalHost().getHostName());
+            Closeable running = part.start(OwnName.read());
             CountDownLatch asked = new CountDownLatch(1);
             CompletableFuture<Integer> ended = new CompletableFuture<>();
             Runtime.getRuntime()

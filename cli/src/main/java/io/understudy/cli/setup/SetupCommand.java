@@ -3,6 +3,7 @@ package io.understudy.cli.setup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
+import io.understudy.cli.hostname.OwnName;
 import io.understudy.cli.node.NodeSetup;
 import io.understudy.cli.setup.Interview.Question;
 import io.understudy.cluster.peer.Secret;
@@ -12,7 +13,6 @@ import io.understudy.core.config.NodeFile;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -179,12 +179,8 @@ public final class SetupCommand implements Callable<Integer> {
     }
 
     private static Optional<String> ownName() {
-        try {
-            String host = InetAddress.getLocalHost().getHostName().replaceAll("\\..*", "");
-            return Optional.of(host.toLowerCase(Locale.ROOT)).filter(NodeName::isValid);
-        } catch (IOException nameless) {
-            return Optional.empty();
-        }
+        String host = OwnName.read().replaceAll("\\..*", "");
+        return Optional.of(host.toLowerCase(Locale.ROOT)).filter(NodeName::isValid);
     }
 
     private Optional<String> nodeName(String text) {
