@@ -5,6 +5,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.node.Distribution;
+import io.understudy.cli.node.StartupProgress;
 import io.understudy.cli.remote.Endpoints;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.text.CommandTexts;
@@ -13,13 +14,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /** A pair and a witness under way: started, made ready, ended without a trace. */
 final class Demo {
@@ -28,7 +29,6 @@ final class Demo {
     private static final Set<String> WELL =
             Set.of("NORMAL", "IDLE", "FAILED_OVER", "RUNNING_IN_BACKUP_MODE");
 
-    private static final Duration READY_LIMIT = Duration.ofSeconds(180);
     private static final int LAST_LINES = 5;
     private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -82,9 +82,10 @@ final class Demo {
      * @return the state then; empty if the demo was ended meanwhile
      */
     Optional<ClusterView> makeReady() throws IOException {
-        long end = System.nanoTime() + READY_LIMIT.toNanos();
+        long began = System.nanoTime();
+        StartupProgress progress = new StartupProgress(began);
         boolean applied = false;
-        while (System.nanoTime() - end < 0) {
+        while (!progress.hasStalled(System.nanoTime())) {
             checkMembers();
             if (stopping) {
                 return Optional.empty();
@@ -92,6 +93,7 @@ final class Demo {
             try {
                 applied = applied || apply();
                 ClusterView view = view();
+                recordProgress(view, progress);
                 Optional<EndedCommand> ended = EndedCommand.in(view);
                 if (ended.isPresent()) {
                     throw failure(ended.get());
@@ -104,15 +106,37 @@ final class Demo {
                     throw notYet;
                 }
                 lastRefusal = notYet.getMessage();
+                members.forEach(member -> member.recordBoot(progress));
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
         throw console.failure(
                 ExitCode.FAILED,
                 "demo.not-ready",
-                READY_LIMIT.toSeconds(),
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
                 lastRefusal,
                 layout.directory());
+    }
+
+    private void recordProgress(ClusterView view, StartupProgress progress) {
+        long now = System.nanoTime();
+        Set<String> online =
+                view.members().stream()
+                        .filter(member -> Set.of("SELF", "HEARD").contains(member.contact()))
+                        .map(ClusterView.Member::name)
+                        .collect(Collectors.toSet());
+        online.forEach(member -> progress.reached(member + " online", now));
+        for (ClusterView.Group group : view.groups()) {
+            group.states().forEach(s -> progress.reached(s.node() + " " + s.state(), now));
+            for (ClusterView.Instance instance : group.instances()) {
+                progress.reached(instance.active() + " " + instance.protection(), now);
+                instance.services()
+                        .forEach(s -> progress.reached(s.node() + s.name() + s.condition(), now));
+            }
+        }
+        members.stream()
+                .filter(member -> !online.contains(member.name()))
+                .forEach(member -> member.recordBoot(progress));
     }
 
     /** A launcher that ends by itself has said why; starting it again would not help. */

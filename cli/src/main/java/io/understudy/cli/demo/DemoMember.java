@@ -1,13 +1,16 @@
 package io.understudy.cli.demo;
 
 import io.understudy.cli.node.Distribution;
+import io.understudy.cli.node.StartupProgress;
 import io.understudy.host.guard.Registry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -19,7 +22,9 @@ final class DemoMember {
 
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long CLEAR_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_SERVER_STARTS = 4;
 
+    private final Set<Long> serversSeen = new HashSet<>();
     private final String name;
     private final DemoLayout layout;
     private final List<String> command;
@@ -95,9 +100,20 @@ final class DemoMember {
         }
     }
 
-    /** Returns what the launcher wrote last if it has ended by itself, else nothing. */
+    /** Counts the CPU time of its server process, which is still booting, as progress. */
+    void recordBoot(StartupProgress progress) {
+        serverProcess()
+                .flatMap(ProcessHandle::of)
+                .ifPresent(server -> progress.booting(name, server, System.nanoTime()));
+    }
+
+    /**
+     * Returns the launcher's last lines if it has exited or its server keeps crashing, else
+     * nothing. To be polled during the start.
+     */
     Optional<String> problem() throws IOException {
-        if (current().isAlive()) {
+        serverProcess().ifPresent(serversSeen::add);
+        if (current().isAlive() && serversSeen.size() <= MAX_SERVER_STARTS) {
             return Optional.empty();
         }
         List<String> lines = Files.readAllLines(layout.launcherLog(name));

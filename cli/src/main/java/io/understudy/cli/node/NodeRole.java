@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +26,12 @@ record NodeRole(
         DataDirectory data,
         Guard guard,
         boolean handOver,
-        Console console)
+        Console console,
+        LastError lastError)
         implements Supervisor.Role {
 
     private static final System.Logger LOG = System.getLogger(NodeRole.class.getName());
     private static final Duration ASK_LIMIT = Duration.ofSeconds(5);
-    private static final Duration START_LIMIT = Duration.ofSeconds(180);
 
     /** The application shows itself before the server's start is over; this is for a busy host. */
     private static final Duration SHOW_LIMIT = Duration.ofSeconds(5);
@@ -38,14 +39,37 @@ record NodeRole(
     private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
     private static final Duration IDLE_FOR = Duration.ofMillis(500);
 
+    NodeRole(
+            NodeSetup setup,
+            AppServer server,
+            DataDirectory data,
+            Guard guard,
+            boolean handOver,
+            Console console) {
+        this(
+                setup,
+                server,
+                data,
+                guard,
+                handOver,
+                console,
+                new LastError(output(data), server.log()));
+    }
+
+    private static Path output(DataDirectory data) {
+        return data.logs().resolve("console.log");
+    }
+
     @Override
     public Process start() throws IOException {
         Output.remove(data.run().resolve("tmp"));
         List<String> command = server.command(ownName());
+        ProcessBuilder.Redirect output = Output.to(output(data));
+        lastError.mark();
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
-                .redirectOutput(Output.to(data.logs().resolve("console.log")))
+                .redirectOutput(output)
                 .start();
     }
 
@@ -74,7 +98,8 @@ record NodeRole(
      */
     private void watchStart(Process process, Optional<LogWatch> log) {
         long begun = System.nanoTime();
-        long end = begun + START_LIMIT.toNanos();
+        StartupProgress progress = new StartupProgress(begun);
+        long end = 0;
         boolean over = false;
         while (process.isAlive() && !guard.hasConnected()) {
             long now = System.nanoTime();
@@ -82,7 +107,8 @@ record NodeRole(
                 over = true;
                 end = now + SHOW_LIMIT.toNanos();
             }
-            if (now - end > 0) {
+            progress.booting("server", process.toHandle(), now);
+            if (over ? now - end > 0 : progress.hasStalled(now)) {
                 long took = TimeUnit.NANOSECONDS.toSeconds(now - begun);
                 console.say("node.dead-start", setup.node().name(), took);
                 process.destroyForcibly();
@@ -130,6 +156,7 @@ record NodeRole(
 
     @Override
     public void waiting(int status, Duration wait) {
+        lastError.show(setup.node().name().value(), status, console);
         console.say("node.restarting", setup.node().name(), status, wait.toSeconds(), server.log());
     }
 

@@ -6,6 +6,7 @@ import io.understudy.host.guard.Registry;
 import io.understudy.host.process.ProcessId;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /** The witness as a supervised process. */
@@ -15,17 +16,34 @@ record WitnessRole(
         DataDirectory data,
         Registry registry,
         ClassArchive archive,
-        Console console)
+        Console console,
+        LastError lastError)
         implements Supervisor.Role {
+
+    WitnessRole(
+            NodeSetup setup,
+            Distribution distribution,
+            DataDirectory data,
+            Registry registry,
+            ClassArchive archive,
+            Console console) {
+        this(setup, distribution, data, registry, archive, console, new LastError(log(data)));
+    }
+
+    private static Path log(DataDirectory data) {
+        return data.logs().resolve("witness.log");
+    }
 
     @Override
     public Process start() throws IOException {
         Output.remove(data.run().resolve("tmp"));
         ServerCommand parts = new ServerCommand(setup, distribution);
+        ProcessBuilder.Redirect output = Output.to(log(data));
+        lastError.mark();
         return new ProcessBuilder(parts.witness(data.run(), archive))
                 .redirectErrorStream(true)
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                .redirectOutput(Output.to(data.logs().resolve("witness.log")))
+                .redirectOutput(output)
                 .start();
     }
 
@@ -40,12 +58,8 @@ record WitnessRole(
 
     @Override
     public void waiting(int status, Duration wait) {
-        console.say(
-                "node.restarting",
-                setup.node().name(),
-                status,
-                wait.toSeconds(),
-                data.logs().resolve("witness.log"));
+        lastError.show(setup.node().name().value(), status, console);
+        console.say("node.restarting", setup.node().name(), status, wait.toSeconds(), log(data));
     }
 
     @Override
