@@ -1,14 +1,19 @@
 package io.understudy.aaa.server;
 
+import static io.understudy.part.settings.ListenPorts.Protocol.TCP;
+import static io.understudy.part.settings.ListenPorts.Protocol.UDP;
+
 import io.understudy.aaa.directory.DirectoryPlace;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.tunnel.TunnelSettings;
+import io.understudy.part.settings.ListenPorts;
 import io.understudy.part.settings.PartFile;
 import io.understudy.part.store.PartDatabase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,19 +51,22 @@ public record RadiusSettings(
         Optional<DirectoryPlace> directory) {
 
     private static final String PROGRAM = "understudy-radius";
+    private static final String AUTH_PORT = "radius.auth-port";
+    private static final String ACCT_PORT = "radius.acct-port";
+    private static final String TACACS_PORT = "tacacs.port";
     private static final Set<String> KEYS =
             Set.of(
                     "radius.addresses",
                     "radius.active-addresses",
-                    "radius.auth-port",
-                    "radius.acct-port",
+                    AUTH_PORT,
+                    ACCT_PORT,
                     "radius.limit-per-device",
                     "radius.policy-file",
                     "radius.key-file",
                     "radius.certificate-file",
                     "radius.certificate-key-file",
                     "radius.user-authority-file",
-                    "tacacs.port");
+                    TACACS_PORT);
 
     /**
      * Reads a file of properties, as {@link PartFile} says.
@@ -81,19 +89,24 @@ public record RadiusSettings(
             throw new IllegalArgumentException(
                     "it needs either database.addresses or radius.policy-file");
         }
+        Set<InetAddress> addresses = addresses(settings, "radius.addresses");
+        List<String> listening = addresses.stream().map(InetAddress::getHostAddress).toList();
+        ListenPorts ports = new ListenPorts(environment);
         return new RadiusSettings(
                 settings.node(hostName),
-                addresses(settings, "radius.addresses"),
+                addresses,
                 addresses(settings, "radius.active-addresses"),
-                settings.number("radius.auth-port", 1812, 65_535),
-                settings.number("radius.acct-port", 1813, 65_535),
+                ports.reserve(AUTH_PORT, UDP, listening, settings.number(AUTH_PORT, 1812, 65_535)),
+                ports.reserve(ACCT_PORT, UDP, listening, settings.number(ACCT_PORT, 1813, 65_535)),
                 settings.number("radius.limit-per-device", 5_000, 1_000_000),
                 settings.path("data.directory").orElseGet(() -> settings.beside("radius")),
                 policyFile,
                 database,
                 settings.path("radius.key-file"),
                 settings.stateFile(),
-                settings.text("tacacs.port").map(text -> settings.number("tacacs.port", 0, 65_535)),
+                settings.text(TACACS_PORT)
+                        .map(text -> settings.number(TACACS_PORT, 0, 65_535))
+                        .map(port -> ports.reserve(TACACS_PORT, TCP, listening, port)),
                 tunnels(settings),
                 DirectoryPlace.read(settings));
     }

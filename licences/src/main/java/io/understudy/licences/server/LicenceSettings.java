@@ -4,6 +4,7 @@ import io.understudy.licences.name.ProductName;
 import io.understudy.licences.pair.PairLicences;
 import io.understudy.licences.store.LicenceFields;
 import io.understudy.licences.view.LicensedHost;
+import io.understudy.part.settings.ListenPorts;
 import io.understudy.part.settings.PartFile;
 import io.understudy.part.store.PartDatabase;
 import java.io.IOException;
@@ -83,6 +84,9 @@ public record LicenceSettings(
                                 HOST_FILE,
                                 CLASS));
         List<String> active = addresses(settings, ACTIVE_ADDRESSES, "");
+        List<String> addresses = addresses(settings, ADDRESSES, active.isEmpty() ? "0.0.0.0" : "");
+        List<String> all = Stream.concat(addresses.stream(), active.stream()).toList();
+        int port = settings.number(PORT, USUAL_PORT, 65_535);
         return new LicenceSettings(
                 new LicensedHost(
                         settings.node(hostName),
@@ -100,8 +104,8 @@ public record LicenceSettings(
                                                 "it needs "
                                                         + KEY_FILE
                                                         + ": its keys are never stored in the open")),
-                settings.number(PORT, USUAL_PORT, 65_535),
-                addresses(settings, ADDRESSES, active.isEmpty() ? "0.0.0.0" : ""),
+                new ListenPorts(environment).reserve(PORT, ListenPorts.Protocol.TCP, all, port),
+                addresses,
                 active,
                 Duration.ofDays(settings.number(GRACE, USUAL_DAYS, MOST_DAYS)),
                 Duration.ofDays(settings.number(LAPSE, USUAL_DAYS, MOST_DAYS)),

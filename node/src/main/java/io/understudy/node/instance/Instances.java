@@ -127,7 +127,7 @@ public record Instances(
     ServiceBodies bodies(InstanceName instance, Collection<DatabaseEngine> engines) {
         return new ServiceBodies(
                 instance,
-                node.name(),
+                node,
                 data,
                 children,
                 jdbc,

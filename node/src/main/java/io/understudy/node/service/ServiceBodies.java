@@ -1,6 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.core.config.GroupConfiguration;
+import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.config.ServiceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
@@ -34,28 +35,34 @@ public final class ServiceBodies {
      */
     public ServiceBodies(
             InstanceName instance,
-            NodeName node,
+            NodeConfiguration node,
             Path data,
             Children children,
             JdbcProber jdbc,
             Supplier<List<DatabaseAccess>> databases) {
-        this(instance, node, data, children, jdbc, databases, new Systemctl(children, data));
+        this(
+                new ServiceCommands(
+                        instance, node.name(), data, children, databases, NodePorts.of(node)),
+                jdbc);
     }
 
-    /** For tests: another systemctl. */
+    /** For tests: a node without ports. */
     ServiceBodies(
             InstanceName instance,
             NodeName node,
             Path data,
             Children children,
             JdbcProber jdbc,
-            Supplier<List<DatabaseAccess>> databases,
-            Systemctl systemctl) {
-        this.instance = instance;
-        this.node = node;
-        this.data = data;
-        this.commands = new ServiceCommands(instance, node, data, children, databases);
-        this.systemctl = systemctl;
+            Supplier<List<DatabaseAccess>> databases) {
+        this(new ServiceCommands(instance, node, data, children, databases), jdbc);
+    }
+
+    private ServiceBodies(ServiceCommands commands, JdbcProber jdbc) {
+        this.instance = commands.instance();
+        this.node = commands.node();
+        this.data = commands.data();
+        this.commands = commands;
+        this.systemctl = new Systemctl(commands.children(), data);
         this.jdbc = jdbc;
         this.presence = new PresenceCalls(data);
     }

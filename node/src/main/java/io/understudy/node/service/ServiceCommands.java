@@ -35,9 +35,20 @@ record ServiceCommands(
         NodeName node,
         Path data,
         Children children,
-        Supplier<List<DatabaseAccess>> databases) {
+        Supplier<List<DatabaseAccess>> databases,
+        String nodePorts) {
 
     private static final System.Logger LOG = System.getLogger(ServiceCommands.class.getName());
+
+    /** For commands that listen on no port. */
+    ServiceCommands(
+            InstanceName instance,
+            NodeName node,
+            Path data,
+            Children children,
+            Supplier<List<DatabaseAccess>> databases) {
+        this(instance, node, data, children, databases, "");
+    }
 
     Child start(ServiceConfiguration service, Epoch epoch)
             throws IOException, InterruptedException {
@@ -250,6 +261,7 @@ record ServiceCommands(
         environment.put("UNDERSTUDY_EPOCH", epoch.toString());
         if (service.runs() == RunsOn.BOTH) {
             environment.put("UNDERSTUDY_STATE_FILE", stateFile().toString());
+            environment.put(NodePorts.VARIABLE, nodePorts);
         }
         environment.putAll(service.environment());
         return new Launch(

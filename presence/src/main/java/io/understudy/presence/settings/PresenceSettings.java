@@ -1,5 +1,8 @@
 package io.understudy.presence.settings;
 
+import static io.understudy.part.settings.ListenPorts.Protocol.TCP;
+
+import io.understudy.part.settings.ListenPorts;
 import io.understudy.part.settings.PartFile;
 import io.understudy.part.store.PartDatabase;
 import java.io.IOException;
@@ -56,7 +59,13 @@ public record PresenceSettings(
     private static final String UPGRADE = "presence.upgrade-command";
     private static final String IP = "\\d{1,3}(\\.\\d{1,3}){3}|[\\p{XDigit}:.]*:[\\p{XDigit}:.]*";
     private static final int USUAL_PORT = 5222;
-    private static final int USUAL_LINK_PORT = 22_001;
+
+    /** The default link port wherever the node leaves it free: existing firewalls expect it. */
+    private static final int PREFERRED_LINK_PORT = 22_001;
+
+    /** The default link port beside a node with the default {@code cluster.port}. */
+    private static final int FALLBACK_LINK_PORT = 22_004;
+
     private static final int USUAL_PACE = 1000;
     private static final int MOST_PORT = 65_535;
     private static final int MOST_PACE = 100_000;
@@ -86,6 +95,18 @@ public record PresenceSettings(
         Path state =
                 needed(file.stateFile(), "a node that starts it as a service with 'runs: both'");
         String domain = needed(file.text(DOMAIN), DOMAIN).toLowerCase(Locale.ROOT);
+        String address =
+                matching(
+                        ADDRESS,
+                        file.text(ADDRESS).orElse("0.0.0.0"),
+                        IP,
+                        "an address like 0.0.0.0 or ::");
+        ListenPorts ports = new ListenPorts(environment);
+        int defaultLinkPort =
+                ports.isFree(PREFERRED_LINK_PORT) ? PREFERRED_LINK_PORT : FALLBACK_LINK_PORT;
+        // The link listens on the node's address, as the database does.
+        List<String> nodeAddress =
+                Stream.ofNullable(environment.get("UNDERSTUDY_DATABASE_1_HOST")).toList();
         return new PresenceSettings(
                 file.node(hostName),
                 environment.getOrDefault("UNDERSTUDY_INSTANCE", ""),
@@ -96,14 +117,15 @@ public record PresenceSettings(
                         "a name like chat.example.org"),
                 needed(file.path(CERTIFICATE), CERTIFICATE + ": clients log in by TLS only"),
                 needed(file.path(KEY), KEY + ": the two servers know one another by it"),
-                matching(
-                        ADDRESS,
-                        file.text(ADDRESS).orElse("0.0.0.0"),
-                        IP,
-                        "an address like 0.0.0.0 or ::"),
+                address,
                 homeAddresses(file),
-                file.number(PORT, USUAL_PORT, MOST_PORT),
-                file.number(LINK_PORT, USUAL_LINK_PORT, MOST_PORT),
+                ports.reserve(
+                        PORT, TCP, List.of(address), file.number(PORT, USUAL_PORT, MOST_PORT)),
+                ports.reserve(
+                        LINK_PORT,
+                        TCP,
+                        nodeAddress,
+                        file.number(LINK_PORT, defaultLinkPort, MOST_PORT)),
                 file.number(PACE, USUAL_PACE, MOST_PACE),
                 UserDirectory.of(file),
                 file.path(TABLES).orElse(Path.of("/usr/share/ejabberd/sql/pg.sql")),

@@ -1,0 +1,60 @@
+package io.understudy.presence.settings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PresenceSettingsTest {
+
+    @TempDir private Path directory;
+
+    private PresenceSettings read(int clusterPort, String line) throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("presence.properties"),
+                        """
+                        presence.domain=chat.example.org
+                        presence.certificate-file=chat.pem
+                        presence.key-file=presence.key
+                        """
+                                + line);
+        Map<String, String> environment =
+                Map.of(
+                        "UNDERSTUDY_STATE_FILE", directory.resolve("run/state").toString(),
+                        "UNDERSTUDY_NODE_PORTS", "cluster.port TCP 10.77.0.1 " + clusterPort,
+                        "UNDERSTUDY_DATABASE_1_NAME", "chat",
+                        "UNDERSTUDY_DATABASE_1_USER", "chat",
+                        "UNDERSTUDY_DATABASE_1_PASSWORD_FILE", "password",
+                        "UNDERSTUDY_DATABASE_1_HOST", "10.77.0.1",
+                        "UNDERSTUDY_DATABASE_1_PORT", "5432");
+        return PresenceSettings.read(file, environment, "alpha");
+    }
+
+    @Test
+    void theDefaultLinkPortAvoidsTheDefaultClusterPort() throws IOException {
+        assertEquals(22004, read(22001, "").linkPort());
+    }
+
+    @Test
+    void aSiteThatMovedTheClusterPortKeepsItsLinkPort() throws IOException {
+        assertEquals(22001, read(24001, "").linkPort());
+    }
+
+    @Test
+    void aLinkPortEqualToTheClusterPortIsRefusedWithBothKeys() {
+        String message =
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> read(22001, "presence.link-port=22001"))
+                        .getMessage();
+
+        assertTrue(message.startsWith("presence.link-port and cluster.port "), message);
+    }
+}
