@@ -13,8 +13,11 @@ record ChildRecords(Path directory) {
 
     private static final System.Logger LOG = System.getLogger(ChildRecords.class.getName());
 
-    /** Returns what was started last under {@code key}; it may have ended. */
-    Optional<ProcessId> read(InstanceName instance, String key) throws IOException {
+    /**
+     * Returns what was started last under {@code key}; it may have ended. Synchronized because a
+     * restart reads the record just when the previous process's record is being removed.
+     */
+    synchronized Optional<ProcessId> read(InstanceName instance, String key) throws IOException {
         return read(file(instance, key));
     }
 
