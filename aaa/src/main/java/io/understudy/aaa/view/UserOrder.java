@@ -1,5 +1,7 @@
 package io.understudy.aaa.view;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
 /**
@@ -16,10 +18,10 @@ import java.util.List;
 public record UserOrder(
         String name,
         String password,
-        boolean withoutPassword,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) boolean withoutPassword,
         List<String> groups,
         String ends,
-        boolean blocked,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) boolean blocked,
         String vlan,
         String acl,
         String times,
