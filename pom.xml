@@ -10,6 +10,7 @@
   <description>Keeps a service alive on two servers: one plays, the other knows the part.</description>
 
   <modules>
+    <module>test-support</module>
     <module>core</module>
     <module>cluster</module>
     <module>host</module>
@@ -30,9 +31,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Tests that take minutes carry the tag "slow" and run in the profile of that name only;
-         "servers" are those with databases, clusters or browsers of their own: a quick look does
-         without; bin/verify runs those of the "simulator" beside the others. -->
+    <!-- The tags full, slow, servers and simulator: see docs/testing.md. -->
     <groups/>
     <excludedGroups>slow</excludedGroups>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -86,6 +85,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-test-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-core</artifactId>

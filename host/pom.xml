@@ -22,6 +22,11 @@
       <artifactId>jna</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

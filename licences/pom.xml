@@ -38,6 +38,11 @@
       <artifactId>understudy-cluster</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -49,6 +49,11 @@
       <artifactId>unboundid-ldapsdk</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -130,12 +130,16 @@
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <properties>
     <skipTests>false</skipTests>
-    <!-- The JDK of the tests and of all that they start; with 21 or later nodes run on Payara 7. -->
-    <understudy.jdk>${java.home}</understudy.jdk>
+    <!-- Only the full tier needs Payara Server. -->
+    <understudy.skip-payara-server>${skipTests}</understudy.skip-payara-server>
   </properties>
 
   <build>
@@ -148,7 +152,7 @@
             <phase>pre-integration-test</phase>
             <goals><goal>unpack</goal></goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${understudy.skip-payara-server}</skip>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <artifactItems>
                 <artifactItem>
@@ -165,10 +169,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <jvm>${understudy.jdk}/bin/java</jvm>
-          <environmentVariables>
-            <JAVA_HOME>${understudy.jdk}</JAVA_HOME>
-          </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <understudy.home>${maven.multiModuleProjectDirectory}/target/dist</understudy.home>

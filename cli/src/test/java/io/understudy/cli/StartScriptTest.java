@@ -78,6 +78,11 @@ class StartScriptTest {
         builder.environment().merge("PATH", root + "/jvm/17/bin:", (path, first) -> first + path);
         builder.environment().put("JAVA_HOME", home.isEmpty() ? "" : root + "/jvm/" + home);
         assertEquals(taken, output(builder));
+        if (arguments.equals("status")) {
+            command.set(2, "--print-java");
+            Path java = root.toRealPath().resolve("jvm/" + taken + "/bin/java");
+            assertEquals(java + "\n", output(builder.command(command)));
+        }
     }
 
     @Test

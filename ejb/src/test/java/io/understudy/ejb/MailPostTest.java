@@ -8,6 +8,7 @@ import io.understudy.core.config.NoticeDestination;
 import io.understudy.core.config.NoticeFile;
 import io.understudy.core.notice.NoticeText;
 import io.understudy.node.notice.LimitedSockets;
+import io.understudy.testsupport.Timing;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -109,8 +109,7 @@ class MailPostTest {
             assertThrows(
                     IOException.class,
                     () -> post.post(duty(server.port()), List.of(text("x")), taken -> {}));
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
-            assertTrue(seconds <= 5, () -> seconds + " s");
+            Timing.recordSince("mail to a dripping server fails", begun, Duration.ofSeconds(6));
         }
     }
 

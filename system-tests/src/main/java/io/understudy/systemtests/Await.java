@@ -1,5 +1,6 @@
 package io.understudy.systemtests;
 
+import io.understudy.testsupport.WaitTimeoutError;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ public final class Await {
      * Waits until {@code condition} holds.
      *
      * @param what the condition in words, for the error
-     * @throws AssertionError if it does not hold within {@code limit}
+     * @throws WaitTimeoutError if it does not hold within {@code limit}
      */
     public static void until(String what, Duration limit, BooleanSupplier condition) {
         until(what, limit, () -> "", condition);
@@ -29,7 +30,7 @@ public final class Await {
      * Waits until {@code condition} holds.
      *
      * @param state says in the error how things are instead
-     * @throws AssertionError if it does not hold within {@code limit}
+     * @throws WaitTimeoutError if it does not hold within {@code limit}
      */
     public static void until(
             String what, Duration limit, Supplier<String> state, BooleanSupplier condition) {
@@ -37,7 +38,7 @@ public final class Await {
         long end = began + limit.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError(
+                throw new WaitTimeoutError(
                         "not within " + limit.toSeconds() + " s: " + what + "; " + state.get());
             }
             pause(System.nanoTime() - began);
@@ -47,7 +48,7 @@ public final class Await {
     /**
      * Waits for a value.
      *
-     * @throws AssertionError if there is none within {@code limit}
+     * @throws WaitTimeoutError if there is none within {@code limit}
      */
     public static <T> T value(String what, Duration limit, Supplier<Optional<T>> source) {
         return value(what, limit, () -> "", source);
@@ -57,7 +58,7 @@ public final class Await {
      * Waits for a value.
      *
      * @param state says in the error how things are instead; not asked before, as that takes time
-     * @throws AssertionError if there is none within {@code limit}
+     * @throws WaitTimeoutError if there is none within {@code limit}
      */
     public static <T> T value(
             String what, Duration limit, Supplier<String> state, Supplier<Optional<T>> source) {
@@ -66,13 +67,34 @@ public final class Await {
         Optional<T> found = source.get();
         while (found.isEmpty()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError(
+                throw new WaitTimeoutError(
                         "not within " + limit.toSeconds() + " s: " + what + "; " + state.get());
             }
             pause(System.nanoTime() - began);
             found = source.get();
         }
         return found.get();
+    }
+
+    /**
+     * Runs a wait whose timeout could mean lost data or two active nodes, so that it is a failure
+     * that is never retried.
+     */
+    public static <T> T withoutRetry(Supplier<T> wait) {
+        try {
+            return wait.get();
+        } catch (WaitTimeoutError e) {
+            throw new AssertionError(e.getMessage(), e);
+        }
+    }
+
+    /** As {@link #withoutRetry(Supplier)}, for a wait without a result. */
+    public static void withoutRetry(Runnable wait) {
+        withoutRetry(
+                () -> {
+                    wait.run();
+                    return null;
+                });
     }
 
     /**

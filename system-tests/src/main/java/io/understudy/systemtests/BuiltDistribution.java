@@ -14,14 +14,16 @@ import java.util.stream.Stream;
  * What {@code bin/understudy} runs, as the build put it together.
  *
  * @param home the directory target/dist
+ * @param jdk runs its commands and members
  */
-public record BuiltDistribution(Path home) {
+public record BuiltDistribution(Path home, Jdk jdk) {
 
     /** The system property that names the directory. */
     public static final String PROPERTY = "understudy.home";
 
     /**
-     * Finds the distribution: by the system property, else under the working directory or above.
+     * Finds the distribution: by the system property, else under the working directory or above. It
+     * runs on the JDK that {@code bin/understudy} picks.
      *
      * @throws IllegalStateException if there is none
      */
@@ -38,7 +40,24 @@ public record BuiltDistribution(Path home) {
             throw new IllegalStateException(
                     "There is no distribution in '" + named + "'; make it with: mvn package");
         }
-        return new BuiltDistribution(home);
+        return new BuiltDistribution(home, Jdk.pickedBy(launcher(home)));
+    }
+
+    /** Returns the script {@code bin/understudy}. */
+    Path launcher() {
+        return launcher(home);
+    }
+
+    private static Path launcher(Path home) {
+        return home.getParent().resolveSibling("bin/understudy");
+    }
+
+    /** Returns this distribution on Java 17, which Payara Server 6 and version 0.1 need. */
+    BuiltDistribution onJava17() {
+        return new BuiltDistribution(
+                home,
+                Jdk.forPayara(6)
+                        .orElseThrow(() -> new IllegalStateException("JDK 17 is not installed")));
     }
 
     /** Keeps {@code bin/understudy} from building again what Maven alone has built. */
@@ -49,7 +68,7 @@ public record BuiltDistribution(Path home) {
     /** Returns the command line of {@code understudy} followed by {@code arguments}. */
     public List<String> command(List<String> arguments) {
         List<String> command = new ArrayList<>();
-        command.add(java());
+        command.add(jdk.java());
         command.addAll(
                 List.of(
                         "-XX:TieredStopAtLevel=1",
@@ -57,10 +76,11 @@ public record BuiltDistribution(Path home) {
                         "-XX:-UsePerfData",
                         "-Xshare:auto",
                         "-Xmx48m"));
-        Path archive = home.resolve("cache/command-" + System.getProperty("java.version") + ".jsa");
+        Path archive = home.resolve("cache/command-" + jdk.version() + ".jsa");
         if (Files.exists(archive)) {
             command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off"));
         }
+        command.add("--enable-native-access=ALL-UNNAMED");
         command.addAll(List.of("-D" + PROPERTY + "=" + home, "-cp", classPath()));
         command.add("io.understudy.cli.Main");
         command.addAll(arguments);
@@ -77,10 +97,5 @@ public record BuiltDistribution(Path home) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Returns this process's own java. */
-    public static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 }

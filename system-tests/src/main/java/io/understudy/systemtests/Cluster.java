@@ -43,6 +43,7 @@ public final class Cluster implements AutoCloseable {
     private final Set<Long> stopped = new HashSet<>();
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Long> acknowledged = new HashSet<>();
+    private Optional<Load> lastLoad = Optional.empty();
     private boolean closed;
 
     private Cluster(
@@ -75,7 +76,8 @@ public final class Cluster implements AutoCloseable {
 
     private static Cluster make(Optional<Path> payara, Function<String, Place> places)
             throws IOException {
-        BuiltDistribution distribution = BuiltDistribution.find();
+        BuiltDistribution built = BuiltDistribution.find();
+        BuiltDistribution distribution = payara.isPresent() ? built.onJava17() : built;
         ServerSocket claim = claimNetwork();
         Path directory = Files.createTempDirectory("understudy-system-").toRealPath();
         String host = claim.getInetAddress().getHostAddress();
@@ -395,7 +397,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Begins to write and to watch; at most one load at a time. */
     public Load load() {
-        return new Load(this, places, numbers, acknowledged);
+        Load load = new Load(this, places, numbers, acknowledged);
+        lastLoad = Optional.of(load);
+        return load;
     }
 
     /** Returns in a few lines how things are, for an error. */
@@ -431,6 +435,10 @@ public final class Cluster implements AutoCloseable {
 
     /** Keeps the logs under target/ and ends everything; for after a failure. */
     public void abandon(String name, Throwable cause) {
+        // A timeout is retried, so it must not hide lost data or two active nodes.
+        lastLoad.filter(load -> !closed)
+                .flatMap(Load::unsafeOutcome)
+                .ifPresent(cause::addSuppressed);
         try {
             ClusterFiles.keep(layout.directory(), name);
         } catch (IOException e) {
@@ -471,10 +479,7 @@ public final class Cluster implements AutoCloseable {
             if (!ports.isEmpty()) {
                 problems.add("listening ports were left: " + ports);
             }
-            if (!problems.isEmpty()) {
-                ClusterFiles.keep(layout.directory(), "end");
-            }
-            ClusterFiles.delete(layout.directory());
+            ClusterFiles.keepLogsAndDelete(layout.directory());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -24,7 +24,7 @@ public final class ClusterFiles {
         Files.walkFileTree(
                 directory,
                 Set.of(),
-                5,
+                6,
                 new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
@@ -51,6 +51,15 @@ public final class ClusterFiles {
                 || file.endsWith("group.yaml")
                 || file.contains("/logs/")
                 || file.contains("/events/");
+    }
+
+    /**
+     * Keeps the logs under the directory's own name, then deletes it. They are kept after a success
+     * too, because whoever closes a cluster cannot know whether a test or its set-up has failed.
+     */
+    public static void keepLogsAndDelete(Path directory) throws IOException {
+        keep(directory, directory.getFileName().toString());
+        delete(directory);
     }
 
     /** Deletes the directory and all that is in it. */

@@ -26,10 +26,12 @@ public enum Fault {
             long postgres = cluster.postgres(active);
             Host.signal("KILL", cluster.server(active));
             return () ->
-                    Await.until(
-                            "the guard ended PostgreSQL " + postgres,
-                            Duration.ofSeconds(5),
-                            () -> !Host.isAlive(postgres));
+                    Await.withoutRetry(
+                            () ->
+                                    Await.until(
+                                            "the guard ended PostgreSQL " + postgres,
+                                            Duration.ofSeconds(5),
+                                            () -> !Host.isAlive(postgres)));
         }
     },
     /** Every process of the active node is killed at once, its guard too. */

@@ -205,7 +205,7 @@ public record Layout(
     private String group(BuiltDistribution distribution) {
         String start =
                 List.of(
-                                BuiltDistribution.java(),
+                                distribution.jdk().java(),
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-Xshare:auto",

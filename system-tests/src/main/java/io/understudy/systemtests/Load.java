@@ -92,10 +92,29 @@ public final class Load implements AutoCloseable {
     /** Ends writer and watch, and compares what was acknowledged with what is there. */
     public Result finish() {
         close();
+        return compare(Await.value("the database answers", Duration.ofSeconds(60), this::held));
+    }
+
+    /** After a failed test: returns an error unless data and serving are proven to be safe. */
+    Optional<AssertionError> unsafeOutcome() {
+        close();
+        try {
+            compare(
+                            held().orElseThrow(
+                                            () ->
+                                                    new AssertionError(
+                                                            "no database answers, so acknowledged writes cannot be checked; two served at once: "
+                                                                    + watch.violations())))
+                    .assertGood();
+            return Optional.empty();
+        } catch (AssertionError unsafe) {
+            return Optional.of(unsafe);
+        }
+    }
+
+    private Result compare(Map<Long, Integer> held) {
         List<Long> lost = new ArrayList<>();
         List<Long> doubled = new ArrayList<>();
-        Map<Long, Integer> held =
-                Await.value("the database answers", Duration.ofSeconds(60), this::held);
         for (Long id : everAcknowledged) {
             int times = held.getOrDefault(id, 0);
             if (times == 0) {

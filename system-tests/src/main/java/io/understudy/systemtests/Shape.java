@@ -8,14 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A cluster of any number of members, as real processes on loopback addresses of their own. Closing
@@ -233,22 +231,7 @@ public final class Shape implements AutoCloseable {
 
     /** Copies what tells of a failure under target/, without databases and secrets. */
     public void keepLogs(String test) throws IOException {
-        Path target = Path.of("target", "cluster-logs", test);
-        try (Stream<Path> files = Files.walk(directory, 3)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path relative = directory.relativize(file);
-                String text = relative.toString();
-                // A lock goes with its process, and the failure to copy it would hide the test's.
-                boolean log = text.contains("/logs/") && !text.endsWith(".lck");
-                if (text.endsWith(".log") || text.endsWith(".jsonl") || log) {
-                    Files.createDirectories(target.resolve(relative).getParent());
-                    Files.copy(
-                            file,
-                            target.resolve(relative),
-                            java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
-        }
+        ClusterFiles.keep(directory, test);
     }
 
     /**
@@ -279,15 +262,8 @@ public final class Shape implements AutoCloseable {
             Host.signal("KILL", left.keySet().stream().mapToLong(Long::longValue).toArray());
         }
         try {
-            if (!problems.isEmpty()) {
-                keepLogs("shape-end");
-            }
             claim.close();
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
+            ClusterFiles.keepLogsAndDelete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -63,7 +63,7 @@ record ThreadFigures(Map<Long, Used> threads, long nanos) {
     }
 
     private static Map<Long, String> names(long pid) {
-        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        Path jcmd = BuiltDistribution.find().jdk().home().resolve("bin/jcmd");
         Map<Long, String> names = new HashMap<>();
         try {
             Process process =

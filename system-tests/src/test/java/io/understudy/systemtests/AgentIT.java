@@ -1,10 +1,10 @@
 package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.core.view.ClusterView;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * An unchanged agent of Debian's resource-agents, and a unit under a FAKE systemctl (there is no
@@ -37,9 +34,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("system")
 @Order(14)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("units")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class AgentIT {
 
     private static final Path AGENT = Path.of("/usr/lib/ocf/resource.d/heartbeat/anything");
@@ -214,8 +210,10 @@ class AgentIT {
             cluster.act("recover");
             cluster.awaitWhole(Layout.BETA);
             load.finish().assertGood();
-            Duration bound = DELAY.plus(move).plus(Outages.patiently(GRACE));
-            assertTrue(took <= bound.toMillis(), () -> what + ": " + took + " ms > " + bound);
+            Timing.record(
+                    "failover after " + what + " failed",
+                    Duration.ofMillis(took),
+                    DELAY.plus(move).plus(GRACE));
         }
         assertOneAtATime();
     }
@@ -249,10 +247,12 @@ class AgentIT {
             long beside = besides.await(Layout.ALPHA, LIMIT);
             long struck = System.nanoTime();
             Host.signal("KILL", cluster.server(Layout.ALPHA));
-            Await.until(
-                    "the daemons of alpha are gone",
-                    LIMIT,
-                    () -> Stream.of(agent, unit, beside).noneMatch(Host::isAlive));
+            Await.withoutRetry(
+                    () ->
+                            Await.until(
+                                    "the daemons of alpha are gone",
+                                    LIMIT,
+                                    () -> Stream.of(agent, unit, beside).noneMatch(Host::isAlive)));
             System.out.println(
                     "server killed: its daemons are gone after " + millisSince(struck) + " ms");
             cluster.awaitServing(Layout.BETA, LIMIT);

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -109,6 +110,10 @@ final class BareHosts implements AutoCloseable {
         cp %1$s.pub .ssh/authorized_keys
         echo 'StrictHostKeyChecking accept-new' > .ssh/config
         ssh-keygen -A
+        rm -f /etc/machine-id
+        od -An -N16 -tx1 /dev/urandom | tr -d ' ' > /etc/machine-id
+        # The hosts have no package mirror: "apt install" only checks that a package is there.
+        echo 'APT::Get::Upgrade "false";' > /etc/apt/apt.conf.d/99test
         """
                 .formatted(key);
     }
@@ -140,7 +145,12 @@ final class BareHosts implements AutoCloseable {
 
     /** Returns the guide. */
     String guide() throws IOException {
-        return Files.readString(checkout.resolve("docs/set-up.md"));
+        return page("set-up.md");
+    }
+
+    /** Returns a page of the manual. */
+    String page(String name) throws IOException {
+        return Files.readString(checkout.resolve("docs").resolve(name));
     }
 
     /** Builds and installs as the guide says. */
@@ -189,7 +199,34 @@ final class BareHosts implements AutoCloseable {
 
     /** The host is gone when somebody reads the report. */
     private String log(String host) {
-        return at(host).type("tail -n 80 /var/lib/understudy/logs/server.0.log || true").output();
+        return at(host).type(
+                        "cd /var/lib/understudy/logs && tail -n 30 server.0.log $(find . -path '*service*' -type f) || true")
+                .output();
+    }
+
+    /** Gives a host the unit of an installed package; its systemd starts without any. */
+    void restoreUnit(String host, String unit) throws IOException {
+        String text = Files.readString(Path.of("/lib/systemd/system", unit));
+        type(host, "cat > /lib/systemd/system/" + unit + " <<'END'\n" + text + "\nEND\n");
+        type(host, "systemctl daemon-reload");
+    }
+
+    /** Types the block that waits for the other hosts to join. */
+    CompletableFuture<Void> beginSetup(String host, String lines) {
+        return CompletableFuture.runAsync(() -> type(host, "exec > shown 2>&1\n" + lines));
+    }
+
+    /** Returns the join code that {@link #beginSetup} shows. */
+    String awaitCode(String host) {
+        return Await.value(
+                "a code to join by",
+                LIMIT,
+                () -> at(host).type("cat shown").output(),
+                () ->
+                        CODE.matcher(at(host).type("cat shown").output())
+                                .results()
+                                .map(shown -> shown.group(1))
+                                .findFirst());
     }
 
     /** Has alpha's host write down all that crosses its network. */
@@ -214,6 +251,7 @@ final class BareHosts implements AutoCloseable {
     @Override
     public void close() throws IOException {
         typedAt.values().forEach(SystemdHost::close);
+        keepLogs(directory.getFileName().toString());
         lab.close();
         ClusterFiles.delete(directory);
     }

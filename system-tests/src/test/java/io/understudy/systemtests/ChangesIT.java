@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(11)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class ChangesIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(8)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class ClientsIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

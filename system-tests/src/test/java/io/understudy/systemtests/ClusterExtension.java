@@ -5,6 +5,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
@@ -15,7 +16,10 @@ import org.opentest4j.TestAbortedException;
  * target/cluster-logs and the next test gets a new one, so that one failure does not cause others.
  */
 final class ClusterExtension
-        implements ExecutionCondition, ParameterResolver, TestExecutionExceptionHandler {
+        implements ExecutionCondition,
+                ParameterResolver,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler {
 
     private static final Namespace OURS = Namespace.create(ClusterExtension.class);
 
@@ -86,8 +90,20 @@ final class ClusterExtension
     public void handleTestExecutionException(ExtensionContext context, Throwable cause)
             throws Throwable {
         if (!(cause instanceof TestAbortedException)) {
-            shared(context).abandon(context.getRequiredTestMethod().getName(), cause);
+            shared(context).abandon(context.getDisplayName(), cause);
         }
         throw cause;
+    }
+
+    @Override
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable cause)
+            throws Throwable {
+        handleTestExecutionException(context, cause);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable cause)
+            throws Throwable {
+        handleTestExecutionException(context, cause);
     }
 }

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -18,15 +20,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The app server runs, and its application does not: nobody but the launcher would notice. */
 @Tag("system")
 @Order(6)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("first starts")
+@Tag("full")
 class DeadStartIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -64,7 +62,7 @@ class DeadStartIT {
                 new Member(
                         Layout.ALPHA,
                         cluster.layout(),
-                        new BuiltDistribution(home),
+                        new BuiltDistribution(home, cluster.distribution().jdk()),
                         Optional.empty(),
                         Place.HERE);
         alpha.start();
@@ -82,6 +80,38 @@ class DeadStartIT {
                 () -> cluster.status(Layout.ALPHA).isPresent());
         alpha.askToStop();
         assertEquals(Optional.of(0), alpha.awaitEnd(LIMIT), alpha::lastWords);
+    }
+
+    @Test
+    void theLauncherShowsTheLastErrorOfAServerThatExits() throws IOException {
+        Path good = cluster.distribution().home();
+        Path home = cluster.layout().directory().resolve("distribution");
+        Files.createDirectories(home.resolve("lib/witness"));
+        for (String part : List.of("understudy.war", "config")) {
+            Files.createSymbolicLink(home.resolve(part), good.resolve(part));
+        }
+        try (Stream<Path> libraries = Files.list(good.resolve("lib"))) {
+            for (Path library : libraries.filter(one -> !one.endsWith("witness")).toList()) {
+                Files.createSymbolicLink(
+                        home.resolve("lib").resolve(library.getFileName()), library);
+            }
+        }
+        // The witness lacks most of its jars.
+        String jar = "lib/witness/understudy-cluster.jar";
+        Files.createSymbolicLink(home.resolve(jar), good.resolve(jar));
+        Member witness = cluster.member(Layout.WITNESS);
+        witness.install(new BuiltDistribution(home, cluster.distribution().jdk()));
+
+        witness.start();
+
+        Pattern shown =
+                Pattern.compile(
+                        "last error in \\S+witness.log: .*(ClassNotFoundException|NoClassDefFoundError)");
+        Await.until(
+                "the launcher shows the error",
+                LIMIT,
+                witness::lastWords,
+                () -> shown.matcher(witness.lastWords()).find());
     }
 
     private static void writeWithoutBeans(Path war) throws IOException {

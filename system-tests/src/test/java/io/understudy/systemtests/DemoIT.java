@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,59 +15,47 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What a newcomer starts first, as a whole: it shows what it says, ends well, leaves nothing. */
 @Tag("system")
 @Order(12)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("demo")
+@Tag("full")
 class DemoIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
-    @TempDir private Path directory;
-    private Path output;
-    private Process demo;
+    private DemoProcess demo;
 
     @BeforeEach
-    void open() throws IOException {
+    void open() {
         Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
-        // The databases run as another user, which must pass through.
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
-        output = Files.createTempFile("understudy-demo-output-", ".txt");
     }
 
     @AfterEach
     void kill() throws IOException {
-        if (demo != null && demo.isAlive()) {
-            Host.processesOf(directory).keySet().forEach(pid -> Host.signal("KILL", pid));
-            demo.destroyForcibly();
+        if (demo != null) {
+            demo.close();
         }
-        Files.deleteIfExists(output);
     }
 
     @Test
     void aCopyMovesToTheOtherNodeWhichServesItOnceTheFirstIsKilled() throws Exception {
         long began = System.nanoTime();
         start("demo", "--cold", "--headless");
-        assertEquals("3", said("serves with (\\d+) tickets"));
-        assertEquals("2", said("copied to beta: (\\d+) databases"));
-        assertEquals("5", said("two more are written: (\\d+) tickets"));
-        assertEquals("3", said("alpha is killed: beta serves after .* with the (\\d+) tickets"));
+        assertEquals("3", demo.await("serves with (\\d+) tickets"));
+        assertEquals("2", demo.await("copied to beta: (\\d+) databases"));
+        assertEquals("5", demo.await("two more are written: (\\d+) tickets"));
+        assertEquals(
+                "3", demo.await("alpha is killed: beta serves after .* with the (\\d+) tickets"));
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
         System.out.println("demo --cold told all after " + seconds + " s");
-        endsWell();
+        demo.stopAndCheck();
     }
 
     /** The demo with logins has the same pair, says the same, and ends the same way. */
@@ -76,39 +63,44 @@ class DemoIT {
     @Tag("slow")
     void thePairIsReadyAndEndsInGoodOrder() throws Exception {
         start("demo", "--headless");
-        said("(READY) ");
-        endsWell();
+        demo.await("(READY) ");
+        demo.stopAndCheck();
     }
 
     @Test
     void noLoginIsRefusedAndNoReportLostWhenTheActiveNodeIsKilled() throws Exception {
         start("demo", "--aaa", "--licences", "--headless");
-        said("(READY) ");
-        said("(LICENCES) https://");
-        String radius = said("RADIUS (\\S+ \\d+ \\d+ \\S+)\n");
-        String[] user = said("USER (\\S+ \\S+)\n").split(" ");
+        demo.await("(READY) ");
+        demo.await("(LICENCES) https://");
+        String radius = demo.await("RADIUS (\\S+ \\d+ \\d+ \\S+)\n");
+        String[] user = demo.await("USER (\\S+ \\S+)\n").split(" ");
         String password = Files.readString(Path.of(user[1])).strip();
         assertEquals("Access-Accept", login(radius, user[0], password));
         assertEquals("Access-Reject", login(radius, user[0], "wrong"));
-        long active = Long.parseLong(said("kill -9 (\\d+)"));
+        long active = Long.parseLong(demo.await("kill -9 (\\d+)"));
         Host.signal("KILL", active);
         String after =
                 Await.value(
                         "a login at the address that moves",
                         LIMIT,
-                        this::words,
+                        demo::output,
                         () ->
                                 Optional.of(login(radius, user[0], password))
                                         .filter(answer -> !answer.isEmpty()));
         assertEquals("Access-Accept", after, "the first answer of the other node");
-        int before = words().length();
-        said("(?s)^.{" + before + "}.*(Switch: \\d+ logins), 0 refused");
+        int before = demo.output().length();
+        demo.await("(?s)^.{" + before + "}.*(Switch: \\d+ logins), 0 refused");
         String[] reports =
-                said("(?s)^.{" + before + "}.*Products: (\\d+ reports acknowledged, \\d+) counted")
+                demo.await(
+                                "(?s)^.{"
+                                        + before
+                                        + "}.*Products: (\\d+ reports acknowledged, \\d+) counted")
                         .split("\\D+");
-        assertEquals(reports[0], reports[1], this::words);
-        assertTrue(!Pattern.compile(", [1-9]\\d* refused").matcher(words()).find(), this::words);
-        endsWell();
+        assertEquals(reports[0], reports[1], demo::output);
+        assertTrue(
+                !Pattern.compile(", [1-9]\\d* refused").matcher(demo.output()).find(),
+                demo::output);
+        demo.stopAndCheck();
     }
 
     /** Returns what radclient hears; empty if there was no answer. */
@@ -139,42 +131,10 @@ class DemoIT {
     }
 
     private void start(String... arguments) throws IOException {
-        List<String> command =
-                new ArrayList<>(BuiltDistribution.find().command(List.of(arguments)));
-        command.add(1, "-Djava.io.tmpdir=" + directory);
-        demo = Member.foreground(command).redirectOutput(output.toFile()).start();
-    }
-
-    /** Waits until it has printed what {@code pattern} finds; returns its group. */
-    private String said(String pattern) {
-        Pattern sought = Pattern.compile(pattern);
-        return Await.value(
-                pattern,
-                LIMIT,
-                this::words,
-                () -> {
-                    assertTrue(demo.isAlive(), this::words);
-                    Matcher matcher = sought.matcher(words());
-                    return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
-                });
-    }
-
-    private String words() {
-        try {
-            return Files.readString(output);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** As after Ctrl+C: all members stop, and what was made for them is removed. */
-    private void endsWell() throws Exception {
-        demo.destroy();
-        assertTrue(demo.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), this::words);
-        assertEquals(0, demo.exitValue(), this::words);
-        assertEquals("{}", Host.processesOf(directory).toString());
-        try (Stream<Path> left = Files.list(directory)) {
-            assertEquals(List.of(), left.toList());
-        }
+        BuiltDistribution distribution = BuiltDistribution.find();
+        distribution.markBuilt();
+        List<String> command = new ArrayList<>(List.of(distribution.launcher().toString()));
+        command.addAll(List.of(arguments));
+        demo = new DemoProcess(command);
     }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(5)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class DisasterIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
+import io.understudy.testsupport.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ class FailoverIT {
     }
 
     @Test
-    @Order(1)
+    @Order(0)
     void aNewClusterReachesNormal(Cluster cluster) {
         cluster.awaitNormal();
         assertEquals(Layout.ALPHA, cluster.active());
@@ -42,12 +43,13 @@ class FailoverIT {
 
     /** Every later start of a member takes a third less processor time for them. */
     @Test
-    @Order(1)
+    @Order(0)
     void runningMembersMakeTheClassArchivesOfTheirNextStart(Cluster cluster) {
         Path cache = cluster.distribution().home().resolve("cache");
         for (String kind : List.of("command", "witness", "server")) {
             Path stamp =
-                    cache.resolve(kind + "-" + System.getProperty("java.version") + ".jsa.stamp");
+                    cache.resolve(
+                            kind + "-" + cluster.distribution().jdk().version() + ".jsa.stamp");
             Await.until(stamp + " is made", Cluster.SETTLE, () -> Files.exists(stamp));
         }
     }
@@ -55,6 +57,7 @@ class FailoverIT {
     /** Later tests look at what comes to it. */
     @Test
     @Order(2)
+    @Tag("full")
     void aManagerIsReachedFromEachNodeAndReadsWhatRestTells(Cluster cluster) throws Exception {
         manager = new SnmpManager(cluster.layout());
         NodeApi.Answer set = cluster.node(Layout.ALPHA).notices(manager.settings());
@@ -66,10 +69,8 @@ class FailoverIT {
         manager.awaitActive(Layout.NODES, Layout.ALPHA);
     }
 
-    /** As {@code LabIT} does on hosts of their own. */
     @Test
-    @Order(2)
-    @Tag("slow")
+    @Order(1)
     void killedWithItsDatabase(Cluster cluster) {
         Outages.hold(Fault.KILL_ACTIVE, cluster);
         cluster.bringHome();
@@ -77,6 +78,7 @@ class FailoverIT {
 
     @Test
     @Order(3)
+    @Tag("full")
     void killedAloneTheGuardEndsItsDatabase(Cluster cluster) throws Exception {
         Outages.hold(Fault.KILL_ACTIVE_SERVER, cluster);
         manager.awaitTold("FAILOVER_ACTIVE");
@@ -96,7 +98,6 @@ class FailoverIT {
 
     @Test
     @Order(5)
-    @Tag("slow")
     void hungThenGoingOnItNeverServes(Cluster cluster) {
         Outages.hold(Fault.HANG_ACTIVE, cluster);
         ClusterView.Instance after = cluster.instance(Layout.BETA).orElseThrow();
@@ -110,6 +111,7 @@ class FailoverIT {
     /** It leaves the instance at the other node, for the next test to bring home. */
     @Test
     @Order(6)
+    @Tag("full")
     void theOtherServesThoughTheWitnessRestartsDuringTheFailover(Cluster cluster) {
         cluster.bringHome();
         long before = cluster.instance(Layout.ALPHA).orElseThrow().epoch();
@@ -156,7 +158,10 @@ class FailoverIT {
                                 .anyMatch(p -> p.phase().equals(needed) && p.millis() != null),
                         needed + " is missing: " + move);
             }
-            assertTrue(move.totalMillis() < 20_000, move::toString);
+            Timing.record(
+                    "failback as " + node + " reports it",
+                    Duration.ofMillis(move.totalMillis()),
+                    Duration.ofSeconds(20));
         }
     }
 }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("system")
 @Order(16)
+@Tag("full")
 class GuideIT {
 
     /** How {@code status} begins, by the guide's own words, when the other node could take over. */
@@ -156,7 +157,8 @@ class GuideIT {
         if (lines.startsWith("curl ")) {
             awaitService(lines);
         } else if (lines.contains("understudy setup ")) {
-            beginSetup(host, lines);
+            waiting = hosts.beginSetup(host, lines);
+            code = hosts.awaitCode(host);
         } else if (BareHosts.CODE.matcher(lines).find()) {
             hosts.type(host, BareHosts.CODE.matcher(lines).replaceAll("understudy join " + code));
         } else {
@@ -166,22 +168,6 @@ class GuideIT {
         if (lines.contains("understudy apply ")) {
             awaitReady();
         }
-    }
-
-    /** Types what waits for the other hosts, and reads the code that it shows them. */
-    private static void beginSetup(String host, String lines) {
-        waiting = CompletableFuture.runAsync(() -> hosts.type(host, "exec > shown 2>&1\n" + lines));
-        code =
-                Await.value(
-                        "a code to join by",
-                        BareHosts.LIMIT,
-                        () -> hosts.at(host).type("cat shown").output(),
-                        () ->
-                                BareHosts.CODE
-                                        .matcher(hosts.at(host).type("cat shown").output())
-                                        .results()
-                                        .map(shown -> shown.group(1))
-                                        .findFirst());
     }
 
     private static void awaitReady() {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(4)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class KeptCopiesIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

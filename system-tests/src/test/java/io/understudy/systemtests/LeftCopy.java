@@ -25,30 +25,33 @@ record LeftCopy(Path directory, String address) {
     static LeftCopy await(Cluster cluster, String node) {
         Path databases = cluster.layout().data(node).resolve("databases");
         Path left =
-                Await.value(
-                        "what " + node + " kept is set aside",
-                        LIMIT,
-                        () -> {
-                            if (Files.exists(
-                                    databases
-                                            .resolve(Layout.INSTANCE)
-                                            .resolve(Layout.INSTANCE)
-                                            .resolve("data"))) {
-                                return Optional.empty();
-                            }
-                            try (Stream<Path> entries = Files.list(databases)) {
-                                return entries.filter(
-                                                one ->
-                                                        one.getFileName()
-                                                                .toString()
-                                                                .startsWith(
-                                                                        Layout.INSTANCE
-                                                                                + ".unpaired-"))
-                                        .max(Comparator.naturalOrder());
-                            } catch (IOException e) {
-                                return Optional.empty();
-                            }
-                        });
+                Await.withoutRetry(
+                        () ->
+                                Await.value(
+                                        "what " + node + " kept is set aside",
+                                        LIMIT,
+                                        () -> {
+                                            if (Files.exists(
+                                                    databases
+                                                            .resolve(Layout.INSTANCE)
+                                                            .resolve(Layout.INSTANCE)
+                                                            .resolve("data"))) {
+                                                return Optional.empty();
+                                            }
+                                            try (Stream<Path> entries = Files.list(databases)) {
+                                                return entries.filter(
+                                                                one ->
+                                                                        one.getFileName()
+                                                                                .toString()
+                                                                                .startsWith(
+                                                                                        Layout
+                                                                                                        .INSTANCE
+                                                                                                + ".unpaired-"))
+                                                        .max(Comparator.naturalOrder());
+                                            } catch (IOException e) {
+                                                return Optional.empty();
+                                            }
+                                        }));
         return new LeftCopy(left, cluster.layout().address(node));
     }
 

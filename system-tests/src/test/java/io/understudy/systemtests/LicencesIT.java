@@ -55,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(10)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class LicencesIT {
 
     private static final JsonMapper JSON = new JsonMapper();

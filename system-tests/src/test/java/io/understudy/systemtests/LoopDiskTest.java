@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("servers")
+@Tag("full")
 class LoopDiskTest {
 
     private static final int FILLS = 40;

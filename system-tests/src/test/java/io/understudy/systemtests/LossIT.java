@@ -23,6 +23,7 @@ class LossIT {
 
     @Test
     @Order(2)
+    @Tag("full")
     void witnessHangs(Cluster cluster) {
         Outages.hold(Fault.HANG_WITNESS, cluster);
         cluster.awaitNormal();
@@ -39,6 +40,7 @@ class LossIT {
 
     @Test
     @Order(4)
+    @Tag("full")
     void standbyHangs(Cluster cluster) {
         Outages.hold(Fault.HANG_STANDBY, cluster);
         cluster.awaitNormal();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(9)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class ModesIT {
 
     /** Generous, as hosts are shared; nodes are started within it. */

@@ -25,10 +25,8 @@ class OperatorIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** As {@code LabIT} does on hosts of their own. */
     @Test
     @Order(1)
-    @Tag("slow")
     void switchoverAndBack(Cluster cluster) {
         Outages.hold(Fault.SWITCHOVER, cluster);
         cluster.awaitWhole(Layout.BETA);
@@ -38,6 +36,7 @@ class OperatorIT {
 
     @Test
     @Order(2)
+    @Tag("full")
     void stoppedInGoodOrderNobodyTakesOver(Cluster cluster) {
         cluster.awaitNormal();
         Member alpha = cluster.member(Layout.ALPHA);
@@ -58,6 +57,7 @@ class OperatorIT {
 
     @Test
     @Order(3)
+    @Tag("full")
     void stoppedWithHandOverTheOtherServes(Cluster cluster) {
         cluster.awaitNormal();
         Member alpha = cluster.member(Layout.ALPHA);
@@ -92,6 +92,7 @@ class OperatorIT {
     /** Scripts of version 0.1 have these commands. */
     @Test
     @Order(4)
+    @Tag("full")
     void standInAndStoreResetSayThatNothingIsToBeDone(Cluster cluster) throws IOException {
         cluster.awaitNormal();
         long epoch = cluster.instance(Layout.ALPHA).orElseThrow().epoch();

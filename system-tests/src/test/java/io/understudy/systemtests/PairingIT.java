@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(8)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class PairingIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -71,22 +71,26 @@ public final class PartServices {
     public static JsonNode await(
             NodeApi node, String path, Duration limit, Predicate<JsonNode> wanted) {
         AtomicReference<String> last = new AtomicReference<>("");
-        return Await.value(
-                path + " is answered as expected",
-                limit,
-                last::get,
-                () -> {
-                    try {
-                        NodeApi.Answer answer = node.part("GET", path, null);
-                        last.set(answer.body());
-                        return answer.status() == 200
-                                ? Optional.of(new JsonMapper().readTree(answer.body()))
-                                        .filter(wanted)
-                                : Optional.empty();
-                    } catch (IOException notNow) {
-                        return Optional.empty();
-                    }
-                });
+        return Await.withoutRetry(
+                () ->
+                        Await.value(
+                                path + " is answered as expected",
+                                limit,
+                                last::get,
+                                () -> {
+                                    try {
+                                        NodeApi.Answer answer = node.part("GET", path, null);
+                                        last.set(answer.body());
+                                        return answer.status() == 200
+                                                ? Optional.of(
+                                                                new JsonMapper()
+                                                                        .readTree(answer.body()))
+                                                        .filter(wanted)
+                                                : Optional.empty();
+                                    } catch (IOException notNow) {
+                                        return Optional.empty();
+                                    }
+                                }));
     }
 
     private static String once(Layout layout, String sql) throws IOException, SQLException {

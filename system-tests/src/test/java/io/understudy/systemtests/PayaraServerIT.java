@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 @Order(101)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class PayaraServerIT {
 
     private static final Duration SECONDS = Duration.ofSeconds(10);
@@ -129,8 +130,12 @@ class PayaraServerIT {
     void hungTheGuardEndsWhatItServes() {
         long postgres = cluster.postgres(cluster.active());
         Outages.hold(Fault.HANG_ACTIVE, cluster);
-        Await.until(
-                "the guard ended PostgreSQL " + postgres, SECONDS, () -> !Host.isAlive(postgres));
+        Await.withoutRetry(
+                () ->
+                        Await.until(
+                                "the guard ended PostgreSQL " + postgres,
+                                SECONDS,
+                                () -> !Host.isAlive(postgres)));
         cluster.awaitWhole(Layout.BETA);
     }
 

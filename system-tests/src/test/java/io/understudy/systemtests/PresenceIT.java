@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Order(10)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class PresenceIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(120);

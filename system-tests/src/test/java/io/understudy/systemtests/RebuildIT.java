@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(9)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class RebuildIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -20,15 +20,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What is wrong is refused, by name, before anything is started or changed. */
 @Tag("system")
 @Order(6)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("refusals")
+@Tag("full")
 class RefusalIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -28,12 +28,13 @@ final class ReleasedBuild {
      */
     static Optional<BuiltDistribution> find() throws IOException, InterruptedException {
         String named = System.getProperty(PROPERTY, "");
+        Jdk jdk = BuiltDistribution.find().onJava17().jdk();
         if (!named.isEmpty()) {
-            return Optional.of(new BuiltDistribution(Path.of(named).toAbsolutePath()));
+            return Optional.of(new BuiltDistribution(Path.of(named).toAbsolutePath(), jdk));
         }
         Path root = BuiltDistribution.find().home().getParent().getParent();
         Path sources = root.resolve("system-tests/target/released-" + COMMIT);
-        BuiltDistribution released = new BuiltDistribution(sources.resolve("target/dist"));
+        BuiltDistribution released = new BuiltDistribution(sources.resolve("target/dist"), jdk);
         if (Files.exists(released.home().resolve(".built"))) {
             return Optional.of(released);
         }

@@ -17,15 +17,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Clusters of other shapes than one pair: two to one, and balanced. */
 @Tag("system")
 @Order(12)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("shapes")
+@Tag("full")
 class ShapesIT {
 
     private static final int ROWS = 50;

@@ -67,6 +67,7 @@ final class SystemdHost implements AutoCloseable {
             umount -l .
             cd /
             hostname %3$s
+            echo %3$s > /etc/hostname
             """;
 
     private SystemdHost(Path directory, Path group, Process shell, long init) {

@@ -19,9 +19,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Nodes as units of a real systemd, each in a systemd of its own, from the unit files that are
@@ -29,9 +26,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("system")
 @Order(15)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("units")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class SystemdIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -97,7 +93,7 @@ class SystemdIT {
                         .formatted(
                                 root,
                                 cluster.layout().nodeFile(node),
-                                System.getProperty("java.home"),
+                                cluster.distribution().jdk().home(),
                                 directory,
                                 cluster.layout().launcherLog(node)));
         Files.writeString(

@@ -28,9 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Disks that fill up, become read-only or hang, under writes: one that a service needs, and the one
@@ -38,9 +35,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("system")
 @Order(13)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("disks")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class VolumeIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(4)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class WithinIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

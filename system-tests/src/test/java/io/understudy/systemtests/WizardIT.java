@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.systemtests.lab.Lab;
+import io.understudy.testsupport.Timing;
 import io.understudy.web.browser.Browser;
 import java.io.IOException;
 import java.net.Socket;
@@ -181,8 +182,7 @@ class WizardIT {
                         .findFirst()
                         .orElseThrow();
         Duration late = Duration.between(serves, read);
-        System.out.println(late.toMillis() + " ms until it was read that beta serves");
-        assertTrue(late.compareTo(AT_ONCE) <= 0, late + "; read: " + seen + "; " + decided);
+        Timing.record("the console shows a failover", late, AT_ONCE);
     }
 
     @Test

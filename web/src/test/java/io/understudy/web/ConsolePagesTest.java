@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The menu and the pages behind it, in a real browser. */
 @Tag("servers")
+@Tag("full")
 class ConsolePagesTest {
 
     private static OpenConsole console;

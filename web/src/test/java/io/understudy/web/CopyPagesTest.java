@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of copies and of timers, in a real browser. */
 @Tag("servers")
+@Tag("full")
 class CopyPagesTest {
 
     /** Characters that YAML reads in ways of its own. */

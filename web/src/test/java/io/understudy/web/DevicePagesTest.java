@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The inventory of devices, and the way to both servers: the console's pages and routes. */
 @Tag("servers")
+@Tag("full")
 class DevicePagesTest {
 
     @TempDir private Path data;

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys in the dialogs of an instance's page, pressed in a real browser. */
 @Tag("servers")
+@Tag("full")
 class DialogTest {
 
     private static final InstanceName NMS = InstanceName.of("nms");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.testsupport.Timing;
 import io.understudy.web.outside.SiteCertificate;
 import io.understudy.web.outside.SiteDirectory;
 import java.net.InetAddress;
@@ -189,7 +190,7 @@ class DirectorySignInTest {
             long begin = System.nanoTime();
             assertEquals(200, signIn("ann", SiteDirectory.PASSWORD).statusCode());
             Duration first = Duration.ofNanos(System.nanoTime() - begin);
-            assertTrue(first.compareTo(Duration.ofSeconds(8)) < 0, first.toString());
+            Timing.record("sign-in with a silent directory server", first, Duration.ofSeconds(8));
             begin = System.nanoTime();
             assertEquals(200, signIn("ann", SiteDirectory.PASSWORD).statusCode());
             Duration second = Duration.ofNanos(System.nanoTime() - begin);

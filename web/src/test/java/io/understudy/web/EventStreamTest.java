@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.testsupport.Timing;
 import io.understudy.web.event.EventWaiters;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -55,7 +56,7 @@ class EventStreamTest {
             server.node.happens("NEW");
             assertEquals("NEW", fresh.next().get("code").asText());
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
-            assertTrue(took.toMillis() < 3000, took.toString());
+            Timing.record("an event reaches the stream", took, Duration.ofSeconds(3));
             assertEquals("NEW", all.next().get("code").asText());
             assertEquals("2", all.lastId);
         }

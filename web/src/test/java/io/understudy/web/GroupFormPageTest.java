@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The group file is changed by its form, in a real browser. */
 @Tag("servers")
+@Tag("full")
 class GroupFormPageTest {
 
     private static final String NMS = "[0].instances[0].";

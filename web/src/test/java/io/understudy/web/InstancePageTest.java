@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Overview, and the page of an instance that it leads to, in a real browser. */
 @Tag("servers")
+@Tag("full")
 class InstancePageTest {
 
     private static final String NMS = "instance.html?name=nms";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The console's pages and routes of licences, with a real licence server behind them. */
 @Tag("servers")
+@Tag("full")
 class LicencePagesTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

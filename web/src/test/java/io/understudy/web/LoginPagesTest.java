@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Logins, users and devices of RADIUS: the console's pages and routes before a service. */
 @Tag("servers")
+@Tag("full")
 class LoginPagesTest {
 
     @TempDir private Path data;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of members, certificates and the product, and the pairing wizard, in a browser. */
 @Tag("servers")
+@Tag("full")
 class MembersPagesTest {
 
     private static OpenConsole console;

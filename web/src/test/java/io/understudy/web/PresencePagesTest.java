@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The console's pages of presence, with two real servers behind them. */
 @Tag("servers")
+@Tag("full")
 class PresencePagesTest {
 
     @TempDir private Path data;
@@ -40,7 +41,7 @@ class PresencePagesTest {
                     "document.getElementById('ask-password').value = '%s'"
                             .formatted(ChatSite.PASSWORD));
             browser.press(Browser.Key.ENTER);
-            shows(browser, "night.shift@chat.test");
+            shows(browser, "night.shift@chat.example.org");
             browser.look("presence-users");
             String audit = console.server().get("/audit").body();
             assertTrue(

@@ -12,6 +12,7 @@ import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.OperatorCommand;
 import io.understudy.node.face.RefusedException;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -257,7 +258,7 @@ class RestTest {
             HttpResponse<String> answer = server.get("/events?after=1&wait=15");
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
             assertEquals("SECOND", JSON.readTree(answer.body()).get(0).get("code").asText());
-            assertTrue(took.compareTo(Duration.ofSeconds(5)) < 0, took.toString());
+            Timing.record("long poll for an event", took, Duration.ofSeconds(5));
         } finally {
             later.shutdownNow();
         }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Signing in and looking after accounts, in a real browser over HTTPS. */
 @Tag("servers")
+@Tag("full")
 class SignInPageTest {
 
     private static final String PASSWORD = "four words in a row";

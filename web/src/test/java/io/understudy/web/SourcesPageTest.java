@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Having a directory and a provider say who people are, in a real browser. */
 @Tag("servers")
+@Tag("full")
 class SourcesPageTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

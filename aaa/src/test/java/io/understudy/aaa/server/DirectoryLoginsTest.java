@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Users of a directory on loopback log in by RADIUS and TACACS+. */
 @Tag("servers")
+@Tag("full")
 class DirectoryLoginsTest {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that nobody here wrote: radclient of FreeRADIUS and eapol_test of wpa_supplicant. */
 @Tag("servers")
+@Tag("full")
 class RealClientsTest {
 
     private static final String POLICY =

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** PEAP, TTLS and TLS from wpa_supplicant's client, through FreeRADIUS as the server's child. */
 @Tag("servers")
+@Tag("full")
 class TunnelledLoginsTest {
 
     private static final String POLICY =

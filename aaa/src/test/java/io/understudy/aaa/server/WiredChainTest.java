@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A laptop at the port of a switch, each in a network of its own. */
 @Tag("servers")
+@Tag("full")
 class WiredChainTest {
 
     private static final List<String> PROGRAMS =

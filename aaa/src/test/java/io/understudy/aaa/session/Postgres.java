@@ -1,28 +1,23 @@
 package io.understudy.aaa.session;
 
 import io.understudy.part.store.PartDatabase;
+import io.understudy.testsupport.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
-/** A PostgreSQL server of this host, as a child of the test. */
+/** The embedded PostgreSQL server, as a child of the test. */
 public final class Postgres implements AutoCloseable {
 
     private final Path directory;
-    private final Path programs;
     private final int port;
     private final String sync;
     private Process server;
@@ -37,17 +32,13 @@ public final class Postgres implements AutoCloseable {
      */
     public Postgres(boolean sync) throws Exception {
         this.sync = "fsync=" + (sync ? "on" : "off");
-        programs = programs();
-        directory = Files.createTempDirectory("understudy-radius-");
-        if (isRoot()) {
-            run("chown", "postgres:postgres", directory.toString());
-        }
+        directory = EmbeddedPostgres.createDirectory();
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
         String data = directory.resolve("data").toString();
         run(
-                as(
+                EmbeddedPostgres.command(
                         "initdb",
                         "--pgdata=" + data,
                         "--username=radius",
@@ -57,41 +48,6 @@ public final class Postgres implements AutoCloseable {
                         "--no-sync"));
         start();
         query("CREATE DATABASE radius", "postgres");
-    }
-
-    private static Path programs() throws IOException {
-        Path all = Path.of("/usr/lib/postgresql");
-        if (Files.isDirectory(all)) {
-            try (Stream<Path> versions = Files.list(all)) {
-                List<Path> found =
-                        versions.map(v -> v.resolve("bin"))
-                                .filter(bin -> Files.exists(bin.resolve("postgres")))
-                                .sorted()
-                                .toList();
-                Assumptions.assumeFalse(found.isEmpty(), "there is no PostgreSQL server");
-                return found.get(found.size() - 1);
-            }
-        }
-        return Assumptions.abort("there is no PostgreSQL server");
-    }
-
-    private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
-    }
-
-    private List<String> as(String program, String... arguments) {
-        List<String> command = new ArrayList<>();
-        if (isRoot()) {
-            command.addAll(
-                    List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups"));
-        }
-        command.add(programs.resolve(program).toString());
-        command.addAll(List.of(arguments));
-        return command;
-    }
-
-    private static void run(String... command) throws Exception {
-        run(List.of(command));
     }
 
     private static void run(List<String> command) throws Exception {
@@ -109,7 +65,7 @@ public final class Postgres implements AutoCloseable {
     public void start() throws Exception {
         server =
                 new ProcessBuilder(
-                                as(
+                                EmbeddedPostgres.command(
                                         "postgres",
                                         "-D",
                                         directory.resolve("data").toString(),
@@ -180,10 +136,6 @@ public final class Postgres implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        }
+        EmbeddedPostgres.delete(directory);
     }
 }

@@ -40,6 +40,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -298,6 +299,7 @@ class TacacsServerTest {
 
     /** Debian's Perl client, of which nobody here wrote a line. */
     @Test
+    @Tag("full")
     void aRealClientLogsIn() throws Exception {
         String program =
                 "use Authen::TacacsPlus; for my $p ('right', 'wrong') { for my $t (1, 2) {"

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ class HostLookTest {
     }
 
     @Test
+    @Tag("full")
     void findsTheProgramsOfThisHost() throws InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/pg_dump")), "pg_dump is not installed");
         assertTrue(ClientPrograms.find("pg_dump").get(0).version().matches("[0-9]+(\\.[0-9]+)*"));

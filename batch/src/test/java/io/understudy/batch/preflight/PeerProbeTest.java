@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.batch.testing.LoopbackNode;
 import io.understudy.core.copy.Finding;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -43,10 +45,9 @@ class PeerProbeTest {
         beta.server().handleStream(PeerProbe.BYTES, (request, out) -> drip(out));
         long begun = System.nanoTime();
         Finding<Long> rate = new PeerProbe(alpha).receive(BETA);
-        double seconds = (System.nanoTime() - begun) / 1e9;
+        Timing.recordSince("bandwidth probe on a slow line", begun, Duration.ofSeconds(6));
         assertTrue(rate.value().isPresent(), rate::problem);
         assertTrue(rate.value().get() > 0 && rate.value().get() < 4_500_000, rate::toString);
-        assertTrue(seconds < 6, seconds + " s");
     }
 
     private static void drip(OutputStream out) throws IOException {

@@ -24,6 +24,7 @@ import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.PreflightView;
 import io.understudy.core.view.PreflightView.Check;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -189,7 +190,7 @@ class PreflightTest {
                 named(view, "OS").mend().startsWith("beta gave no answer (beta cannot be"),
                 named(view, "OS")::mend);
         assertNotNull(named(view, "OS").here());
-        assertTrue(took.toSeconds() < 30, took::toString);
+        Timing.record("preflight with a silent standby", took, Duration.ofSeconds(30));
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client that left a transaction open in a MariaDB database of the standby. */
 @Tag("servers")
+@Tag("full")
 class EndedClientsTest {
 
     @TempDir Path data;

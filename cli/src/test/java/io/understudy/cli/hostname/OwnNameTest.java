@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class OwnNameTest {
     @TempDir private Path directory;
 
     @Test
+    @Tag("full")
     void aVirtualMachineAsksNoNameServerForItAndLooksUpOthersAsEver() throws Exception {
         assertTrue(
                 ask(List.of()).startsWith("UnknownHostException"),

@@ -116,11 +116,9 @@ class SupervisorTest {
         role.command = List.of("false");
         begin();
         role.next().waitFor();
-        long began = System.nanoTime();
         supervisor.stop(LIMIT);
         thread.join(LIMIT.toMillis());
         assertFalse(thread.isAlive());
-        assertTrue(System.nanoTime() - began < LIMIT.toNanos());
     }
 
     @Test

@@ -78,6 +78,7 @@ class ReplicatedConfigurationTest {
         assertTrue(next.accepted());
         assertEquals(2, next.current().get().version().revision());
         allHave(next.current().get());
+        eventually("the listener is called", () -> members.get(WITNESS).heard.size() >= 2);
         assertEquals(
                 Optional.of(List.of("group: a\n", "group: c\n")),
                 Optional.of(members.get(WITNESS).heard.stream().map(Document::text).toList()));

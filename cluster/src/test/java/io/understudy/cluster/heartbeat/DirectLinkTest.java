@@ -18,11 +18,13 @@ import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PathState;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -106,7 +108,10 @@ class DirectLinkTest {
         }
         PathFacts direct = alpha.facts(BETA).path(Path.DIRECT).get();
         assertEquals(nodes.direct(BETA), direct.address());
-        assertTrue(direct.meanResponse().get().toMillis() < 200, direct::toString);
+        Timing.record(
+                "heartbeat response on the direct link",
+                direct.meanResponse().get(),
+                Duration.ofMillis(200));
         assertFalse(alpha.facts(BETA).mainLost());
         assertEquals(List.of(), alpha.facts(TestNodes.WITNESS).paths());
     }

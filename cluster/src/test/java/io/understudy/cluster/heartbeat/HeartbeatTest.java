@@ -16,6 +16,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.Path;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -87,7 +88,7 @@ class HeartbeatTest {
         heard(beta, ALPHA);
         eventually("a response time", () -> alpha.facts(BETA).meanResponse().isPresent());
         Duration mean = alpha.facts(BETA).meanResponse().get();
-        assertTrue(mean.compareTo(Duration.ofMillis(200)) < 0, mean.toString());
+        Timing.record("heartbeat response", mean, Duration.ofMillis(200));
         assertTrue(alpha.facts(BETA).jitter().isPresent());
         assertEquals(Optional.of("0.1.3"), alpha.version(BETA));
         assertEquals(List.of(), events.stream().filter(e -> e.contains("runs")).toList());
@@ -128,7 +129,9 @@ class HeartbeatTest {
         first.close();
         eventually("silence", () -> alpha.facts(BETA).contact() == Contact.SILENT);
         long millis = (System.nanoTime() - begin) / 1_000_000;
-        assertTrue(millis >= 650 && millis < 3_000, millis + " ms");
+        assertTrue(millis >= 650, millis + " ms");
+        Timing.record(
+                "heartbeat silence is noticed", Duration.ofMillis(millis), Duration.ofSeconds(3));
         start(BETA, SECRET, "0.1.0", System::nanoTime);
         heard(alpha, BETA);
         eventually("it is heard again", () -> events.lastIndexOf("beta HEARD") > 0);

@@ -16,6 +16,7 @@ import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.Ledger.Written;
 import io.understudy.core.ledger.LedgerContract;
 import io.understudy.core.ledger.LedgerEntry;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,8 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("servers")
 class QuorumLedgerTest extends LedgerContract {
 
-    private static final Duration LIMIT = Duration.ofMillis(1_500);
-
+    private Duration limit = Duration.ofMillis(1_500);
     private final TestNodes nodes = TestNodes.onFreePorts();
     private final List<Member> members = new ArrayList<>();
     private final List<String> alarms = new CopyOnWriteArrayList<>();
@@ -131,6 +131,9 @@ class QuorumLedgerTest extends LedgerContract {
     @Test
     void aVoterThatHangsDelaysNobody() throws Exception {
         await(ledger(0).write(entry(2, 0, ALPHA, ALPHA, BETA)));
+        // A write that waited for the mute voter would now outlast the test's own timeout.
+        limit = Duration.ofHours(1);
+        switchVoter(0, true);
         switchVoter(1, false);
         NodeConfiguration beta = nodes.node(TestNodes.BETA);
         // As with a stopped process, the kernel accepts and nobody answers.
@@ -141,23 +144,21 @@ class QuorumLedgerTest extends LedgerContract {
                 assertEquals(
                         Written.STORED, await(ledger(0).write(entry(2, i, ALPHA, ALPHA, BETA))));
             }
-            long millis = (System.nanoTime() - begin) / 1_000_000;
-            assertTrue(millis < 20 * LIMIT.toMillis() / 2, millis + " ms for 20 writes");
+            Timing.recordSince(
+                    "20 ledger writes while a voter hangs", begin, Duration.ofSeconds(4));
             assertTrue(mute.isBound());
         }
         switchVoter(1, true);
     }
 
     @Test
-    void aWriteTakesMilliseconds() {
+    void consecutiveWritesAreAllStored() {
         await(ledger(0).write(entry(2, 0, ALPHA, ALPHA, BETA)));
         long begin = System.nanoTime();
         for (int i = 1; i <= 50; i++) {
             assertEquals(Written.STORED, await(ledger(0).write(entry(2, i, ALPHA, ALPHA, BETA))));
         }
-        long millis = (System.nanoTime() - begin) / 1_000_000 / 50;
-        assertTrue(millis < 200, millis + " ms a write");
-        System.getLogger("test").log(System.Logger.Level.INFO, "a ledger write: {0} ms", millis);
+        Timing.recordSince("50 ledger writes", begin, Duration.ofSeconds(10));
     }
 
     @Test
@@ -221,7 +222,7 @@ class QuorumLedgerTest extends LedgerContract {
                             alarms::add,
                             Suffrage.granted());
             voter.serve(server);
-            ledger = new QuorumLedger(node, voter, client, LIMIT);
+            ledger = new QuorumLedger(node, voter, client, limit);
             server.start();
         }
 

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a real wire: two network namespaces that this test makes and removes. */
+@Tag("full")
 class NeighboursTest {
 
     private final String here = "us-" + ProcessHandle.current().pid() + "-n";

@@ -18,6 +18,7 @@ import io.understudy.cluster.peer.PeerException.Kind;
 import io.understudy.cluster.testing.TestNodes;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.node.NodeName;
+import io.understudy.testsupport.Timing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,8 +101,9 @@ class PeerTest {
         for (int i = 0; i < calls; i++) {
             result(client.call(BETA, "/echo", question, Echo.class, LIMIT));
         }
-        long micros = (System.nanoTime() - begin) / 1000 / calls;
-        assertTrue(micros < 20_000, "a call took " + micros + " us on average");
+        assertEquals(50 + calls, server.counters().answered(), 1);
+        // Delayed ACKs would cost 40 ms per call.
+        Timing.recordSince(calls + " peer calls", begin, Duration.ofMillis(20L * calls));
     }
 
     @Test
@@ -320,7 +322,11 @@ class PeerTest {
                                                     Duration.ofMillis(200))));
             assertEquals(Kind.UNREACHABLE, e.kind());
             long millis = (System.nanoTime() - begin) / 1_000_000;
-            assertTrue(millis >= 190 && millis < 2_000, millis + " ms");
+            assertTrue(millis >= 190, millis + " ms");
+            Timing.record(
+                    "peer call with a timeout of 200 ms",
+                    Duration.ofMillis(millis),
+                    Duration.ofSeconds(2));
         }
     }
 
@@ -426,10 +432,7 @@ class PeerTest {
             assertEquals(
                     (long) parts << 20, in.transferTo(java.io.OutputStream.nullOutputStream()));
         }
-        double seconds = (System.nanoTime() - begin) / 1e9;
-        System.getLogger("test")
-                .log(System.Logger.Level.INFO, "a stream: {0} MiB/s", (int) (parts / seconds));
-        assertTrue(seconds < 30, seconds + " s for " + parts + " MiB");
+        Timing.recordSince("peer stream of " + parts + " MiB", begin, Duration.ofSeconds(30));
     }
 
     @Test

@@ -6,7 +6,6 @@ import static io.understudy.cluster.testing.TestNodes.BETA;
 import static io.understudy.cluster.testing.TestNodes.SECRET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cluster.heartbeat.Heartbeat;
 import io.understudy.cluster.peer.PeerClient;
@@ -15,7 +14,9 @@ import io.understudy.cluster.testing.TestNodes;
 import io.understudy.core.config.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,8 +39,7 @@ class ReportsTest {
                 beta.reports.publish("two");
                 beta.reports.publish("two");
                 eventually("the second", () -> text(alpha).equals("two"));
-                long millis = (System.nanoTime() - begin) / 1_000_000;
-                assertTrue(millis < 1_500, millis + " ms");
+                Timing.recordSince("a report reaches the peer", begin, Duration.ofMillis(1_500));
                 assertEquals(2, alpha.reports.of(BETA).get().version());
                 assertEquals(2, beta.reports.of(BETA).get().version());
             }

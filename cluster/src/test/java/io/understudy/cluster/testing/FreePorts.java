@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Collection;
 import java.util.Random;
 
@@ -32,10 +32,12 @@ public final class FreePorts {
 
     private static boolean isFree(String address, int first) {
         for (int port = first; port < first + BLOCK; port++) {
-            try (ServerSocket stream = new ServerSocket();
+            // Not a listener: one whose close is still in progress would block the test's own bind.
+            try (Socket stream = new Socket();
                     DatagramSocket datagrams = new DatagramSocket(null)) {
                 InetSocketAddress place =
                         new InetSocketAddress(InetAddress.getByName(address), port);
+                stream.setReuseAddress(true);
                 stream.bind(place);
                 datagrams.bind(place);
             } catch (IOException taken) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Fault schedules by seed: a thousand by default, ten thousand in bin/verify. {@code
+ * Fault schedules by seed: a thousand by default, ten thousand in the full tier. {@code
  * -Dunderstudy.seeds=N} sets how many, {@code -Dunderstudy.seed=S} replays one and tells its story.
  */
 @Tag("simulator")

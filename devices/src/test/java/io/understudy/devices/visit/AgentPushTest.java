@@ -34,6 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Pushes to the agent of net-snmp, which then sends real traps to two real receivers. */
 @Tag("servers")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("full")
 class AgentPushTest {
 
     private static final String AUTHENTICATION_FAILURE = ".1.3.6.1.6.3.1.1.5.5";

@@ -9,6 +9,8 @@ import io.understudy.devices.push.PushLimits;
 import io.understudy.devices.push.PushOutcome;
 import io.understudy.devices.push.PushOutcome.End;
 import io.understudy.devices.push.PushTrouble.Cause;
+import io.understudy.testsupport.Timing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -69,8 +71,7 @@ class ManyAgentsTest {
                 PushOutcome outcome = get(push);
                 assertEquals(End.DONE, outcome.end(), outcome::toString);
             }
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
-            assertTrue(seconds < MOST_SECONDS, "it took " + seconds + " s");
+            Timing.recordSince("push to 1,000 switches", began, Duration.ofSeconds(MOST_SECONDS));
             assertTrue(threads.size() <= PushLimits.USUAL.shells() + 2, threads::toString);
 
             List<CompletableFuture<DeviceComparison>> checks = new ArrayList<>();

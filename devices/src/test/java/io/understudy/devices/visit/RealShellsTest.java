@@ -35,6 +35,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Pushes to software that others wrote, behind OpenSSH: FRRouting, and a NETCONF server. */
 @Tag("servers")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("full")
 class RealShellsTest {
 
     private static final String FRR = "/usr/lib/frr/zebra";

@@ -14,10 +14,12 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With the real kernel, in two network namespaces that this test makes and removes. */
+@Tag("full")
 class HostAddressesTest {
 
     private static final String V4 = "10.99.7.100";

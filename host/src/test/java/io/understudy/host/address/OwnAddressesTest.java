@@ -14,9 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Virtual addresses and a host's own, with the real kernel, in a network of the test's. */
+@Tag("full")
 class OwnAddressesTest {
 
     private static final String OWN = "10.99.8.1/24";

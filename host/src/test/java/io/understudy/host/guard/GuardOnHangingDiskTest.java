@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guard whose own files lie on a disk that hangs; needs root. */
+@Tag("full")
 class GuardOnHangingDiskTest {
 
     private static final InstanceName NMS = InstanceName.of("nms");

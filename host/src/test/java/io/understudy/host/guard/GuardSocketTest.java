@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ProcessId;
+import io.understudy.testsupport.Timing;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,6 +17,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -63,10 +65,9 @@ class GuardSocketTest {
     void killsTheChildWhenTheServerHangsLongerThanTheLease() throws Exception {
         ProcessId child = startServer();
         long began = System.nanoTime();
-        new ProcessBuilder("kill", "-STOP", Long.toString(server.pid())).start().waitFor();
+        new ProcessBuilder("sh", "-c", "kill -STOP " + server.pid()).start().waitFor();
         awaitEnd(child);
-        long took = System.nanoTime() - began;
-        assertTrue(took < TimeUnit.SECONDS.toNanos(2), "took " + took + " ns");
+        Timing.recordSince("guard kills the child of a hung server", began, Duration.ofSeconds(2));
         assertTrue(server.isAlive());
     }
 

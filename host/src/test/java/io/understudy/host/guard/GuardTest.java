@@ -8,6 +8,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.ProcessId;
+import io.understudy.testsupport.Timing;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -94,7 +95,7 @@ class GuardTest {
             long taken = System.nanoTime();
             guard.lease(NMS, left == 0 ? 0 : System.nanoTime() + left);
             assertTrue(child.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
-            assertTrue(System.nanoTime() - taken < CHALLENGE.toNanos(), "at once");
+            Timing.recordSince("guard kills after a revoked lease", taken, CHALLENGE);
         }
     }
 
@@ -112,7 +113,7 @@ class GuardTest {
                 });
         long taken = System.nanoTime();
         assertTrue(child.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
-        assertTrue(System.nanoTime() - taken < CHALLENGE.toNanos(), "at once");
+        Timing.recordSince("guard kills after a revoked lease", taken, CHALLENGE);
         assertTrue(server.isAlive());
     }
 

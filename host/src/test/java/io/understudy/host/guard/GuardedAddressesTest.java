@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.host.NetworkNamespace;
+import io.understudy.testsupport.WaitTimeoutError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A guard and its gate with the real kernel, in two network namespaces of this test's own. */
 @Tag("servers")
+@Tag("full")
 class GuardedAddressesTest {
 
     private static final String V4 = "10.99.0.100";
@@ -90,9 +92,9 @@ class GuardedAddressesTest {
         String learned = there.ip("neigh show " + address);
         List<Long> deadlines = deadlines();
         long deadline = deadlines.get(deadlines.size() - 1);
-        assumeTrue(
-                System.nanoTime() - deadline < 2_400_000_000L,
-                "the host is too busy to ask before the gate lets go");
+        if (System.nanoTime() - deadline >= 2_400_000_000L) {
+            throw new WaitTimeoutError("the host is too busy to ask before the gate lets go");
+        }
         assertNotEquals(ANSWERED, last, "it goes on answering");
         long late = (Long.parseLong(last) - deadline) / 1_000_000;
         assertTrue(late < MARGIN_MILLIS, "answered " + late + " ms after the deadline");
@@ -152,7 +154,9 @@ class GuardedAddressesTest {
         boolean starved =
                 IntStream.range(Math.max(1, before - 1), all.size())
                         .anyMatch(i -> all.get(i) - all.get(i - 1) > 700_000_000L);
-        assumeTrue(answer.equals(ANSWERED) || !starved, "the host is too busy to renew in time");
+        if (starved && !answer.equals(ANSWERED)) {
+            throw new WaitTimeoutError("the host is too busy to renew in time");
+        }
         assertEquals(ANSWERED, answer, address + " has a gap");
     }
 

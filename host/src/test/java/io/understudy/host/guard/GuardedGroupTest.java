@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With real control groups, where this account may make them: daemons do not outlive the lease. */
+@Tag("full")
 class GuardedGroupTest {
 
     private static final InstanceName NMS = InstanceName.of("nms");

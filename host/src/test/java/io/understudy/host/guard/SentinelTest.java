@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With the real kernel, in a network namespace that this test makes and removes. */
+@Tag("full")
 class SentinelTest {
 
     private static final String V4 = "10.99.9.100/24 dev lo";

@@ -15,10 +15,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With the real kernel, in two network namespaces that this test makes and removes. */
+@Tag("full")
 class NftablesTest {
 
     private static final String HOST = "10.99.9.1";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.host.Wait;
+import io.understudy.testsupport.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,10 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that hangs on a disk, for which a file system is frozen; needs root. */
+@Tag("full")
 class DoomedTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -70,7 +73,7 @@ class DoomedTest {
             assertTrue(child.isAlive());
             assertTrue(child.isDoomed());
             assertFalse(child.canAct());
-            assertTrue(took.compareTo(Duration.ofMillis(900)) < 0, () -> "waited for " + took);
+            Timing.record("kill of a process on a hung disk", took, Duration.ofMillis(900));
             assertFalse(ProcessId.of(other.pid()).orElseThrow().isDoomed());
 
             frozen.thaw();

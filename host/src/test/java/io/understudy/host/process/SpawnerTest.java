@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -150,6 +151,7 @@ class SpawnerTest {
     }
 
     @Test
+    @Tag("full")
     void runsUnderAnotherAccount() throws Exception {
         Optional<Account> account = Account.unprivileged();
         Assumptions.assumeTrue(account.isPresent(), "needs root to change the account");

@@ -24,6 +24,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,6 +131,7 @@ class VolumesTest {
     }
 
     @Test
+    @Tag("full")
     void aFullVolumeIsBadUntilThereIsRoom() throws Exception {
         Path where = mount("tmpfs", "size=1m");
         Volumes.Handle handle = watch(where);
@@ -162,6 +164,7 @@ class VolumesTest {
 
     /** Seen: PostgreSQL could not add a page to its table for 17 s, while 4 KiB found room. */
     @Test
+    @Tag("full")
     void aVolumeWithoutRoomForAPageOfADatabaseIsBad() throws Exception {
         Path where = mount("tmpfs", "size=1m");
         Path filling = where.resolve("filling");
@@ -175,6 +178,7 @@ class VolumesTest {
     }
 
     @Test
+    @Tag("full")
     void aReadOnlyVolumeIsBad() throws Exception {
         Path where = mount("tmpfs", "size=1m");
         Volumes.Handle handle = watch(where);
@@ -188,6 +192,7 @@ class VolumesTest {
 
     /** As where it becomes read-only right after the write: what fails last says why. */
     @Test
+    @Tag("full")
     void aVolumeFromWhichNothingCanBeRemovedSaysWhy() throws Exception {
         Path where = mount("ext4", "loop");
         Volumes.Handle handle = watch(where);
@@ -202,6 +207,7 @@ class VolumesTest {
     }
 
     @Test
+    @Tag("full")
     void aHangingVolumeIsBadAndCostsOneProcessOnly() throws Exception {
         Path where = mount("ext4", "loop");
         Volumes.Handle handle = watch(where);

@@ -398,6 +398,7 @@ class RegistrationTest {
     }
 
     @Test
+    @Tag("full")
     void theShellsClientSendsAgainWhatHadNoAnswerAlsoAfterItWasKilled() throws Exception {
         String authority =
                 Files.writeString(directory.resolve("authority.pem"), server.authority())

@@ -15,6 +15,7 @@ import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.Spawner;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +125,7 @@ class HookRunnerTest {
                 with(hook(Moment.AFTER_START, "sleep 60 & echo $! > " + pid + "; wait", false)),
                 Moment.AFTER_START,
                 new Epoch(1));
-        assertTrue(System.nanoTime() - began < 5_000_000_000L);
+        Timing.recordSince("a hung hook is killed", began, Duration.ofSeconds(5));
         assertEquals(List.of("after-start: it had not ended after 700 ms"), failures);
         long grandchild = Long.parseLong(Files.readString(pid).strip());
         boolean gone =

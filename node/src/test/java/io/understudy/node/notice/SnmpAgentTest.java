@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Net-SNMP reads our agent, by the MIB that we give to people. */
+@Tag("full")
 class SnmpAgentTest {
 
     private static final String VIEW =

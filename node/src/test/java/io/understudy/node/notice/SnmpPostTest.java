@@ -8,6 +8,7 @@ import io.understudy.core.config.NoticeDestination;
 import io.understudy.core.config.NoticeFile;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.notice.NoticeText;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -18,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +69,7 @@ class SnmpPostTest {
     }
 
     @Test
+    @Tag("full")
     void aManagerTakesTrapsAndConfirmsInformsOfVersionTwo() throws Exception {
         try (TrapReceiver manager = new TrapReceiver(directory)) {
             for (boolean inform : new boolean[] {true, false}) {
@@ -90,6 +93,7 @@ class SnmpPostTest {
     }
 
     @Test
+    @Tag("full")
     void aManagerKnowsTheUserOfVersionThreeByTheNodesId() throws Exception {
         String id = HexFormat.of().formatHex(SnmpEngine.id("campus", ALPHA));
         try (TrapReceiver manager =
@@ -124,7 +128,7 @@ class SnmpPostTest {
                         "secret");
         long begun = System.nanoTime();
         assertThrows(IOException.class, () -> post.post(nobody, List.of(text("x")), taken::add));
-        assertTrue(System.nanoTime() - begun < NoticePost.LIMIT.toNanos());
+        Timing.recordSince("an unconfirmed SNMP inform fails", begun, NoticePost.LIMIT);
         assertEquals(List.of(), taken);
     }
 }

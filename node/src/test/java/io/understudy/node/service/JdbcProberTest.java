@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.config.Probe;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,7 +96,7 @@ class JdbcProberTest {
                             probe("jdbc:postgresql://127.94.1.1:" + server.getLocalPort() + "/x"),
                             LIMIT);
             assertFalse(result.good());
-            assertTrue(System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(4));
+            Timing.recordSince("JDBC probe of a hung database", begun, Duration.ofSeconds(4));
         }
     }
 

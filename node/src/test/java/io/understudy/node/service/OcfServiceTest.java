@@ -20,6 +20,7 @@ import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.Spawner;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Agents written for the purpose: one that works and daemonises, and ones that hang, lie, refuse or
  * are missing. Needs control groups, as agents do at all times.
  */
+@Tag("full")
 class OcfServiceTest {
 
     private static final Epoch ONE = Epoch.NONE.next();
@@ -245,7 +248,7 @@ class OcfServiceTest {
         long begun = System.nanoTime();
         IOException e = assertThrows(IOException.class, () -> body.start(ONE));
         assertTrue(e.getMessage().contains("did not end within 2000 ms"), e.getMessage());
-        assertTrue(System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(8));
+        Timing.recordSince("a hung OCF start is killed", begun, Duration.ofSeconds(8));
         assertFalse(group.populated());
     }
 

@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent of Debian's package resource-agents, unchanged; skipped where it is not installed. */
+@Tag("full")
 class RealAgentTest {
 
     private static final Epoch ONE = Epoch.NONE.next();

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are systemd's.
  */
 @Tag("servers")
+@Tag("full")
 class SystemdServiceTest {
 
     private static final Epoch ONE = Epoch.NONE.next();

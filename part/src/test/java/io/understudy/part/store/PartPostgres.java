@@ -1,48 +1,50 @@
 package io.understudy.part.store;
 
+import io.understudy.testsupport.EmbeddedPostgres;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
-/** A PostgreSQL server of this host, as a child of the test. */
+/** The embedded PostgreSQL server, as a child of the test. */
 public class PartPostgres implements AutoCloseable {
 
     private static final String USER = "part";
 
-    private final Path programs;
     private final Path directory;
     private final Process server;
     private final int port;
 
     public PartPostgres() throws Exception {
-        programs = programs();
-        directory = Files.createTempDirectory("understudy-part-");
-        if (isRoot()) {
-            run(List.of("chown", "postgres:postgres", directory.toString()));
-        }
+        directory = EmbeddedPostgres.createDirectory();
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
         String data = directory.resolve("data").toString();
-        run(command("initdb", "-D", data, "-U", USER, "-A", "trust", "-E", "UTF8", "--no-sync"));
+        run(
+                EmbeddedPostgres.command(
+                        "initdb",
+                        "-D",
+                        data,
+                        "-U",
+                        USER,
+                        "-A",
+                        "trust",
+                        "-E",
+                        "UTF8",
+                        "--no-sync"));
         server =
                 builder(
-                                command(
+                                EmbeddedPostgres.command(
                                         "postgres",
                                         "-D",
                                         data,
@@ -56,33 +58,6 @@ public class PartPostgres implements AutoCloseable {
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
         awaitAnswer();
-    }
-
-    private static Path programs() throws IOException {
-        Path all = Path.of("/usr/lib/postgresql");
-        Assumptions.assumeTrue(Files.isDirectory(all), "there is no PostgreSQL server");
-        try (Stream<Path> versions = Files.list(all)) {
-            return versions.map(version -> version.resolve("bin"))
-                    .filter(bin -> Files.exists(bin.resolve("postgres")))
-                    .max(Comparator.naturalOrder())
-                    .orElseGet(() -> Assumptions.abort("there is no PostgreSQL server"));
-        }
-    }
-
-    private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
-    }
-
-    /** A server of PostgreSQL refuses to be root's. */
-    private List<String> command(String program, String... arguments) {
-        List<String> command = new ArrayList<>();
-        if (isRoot()) {
-            command.addAll(
-                    List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups"));
-        }
-        command.add(programs.resolve(program).toString());
-        command.addAll(List.of(arguments));
-        return command;
     }
 
     private static ProcessBuilder builder(List<String> command) {
@@ -141,10 +116,6 @@ public class PartPostgres implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        }
+        EmbeddedPostgres.delete(directory);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
  */
 public final class ChatSite {
 
-    public static final String DOMAIN = "chat.test";
+    public static final String DOMAIN = "chat.example.org";
 
     /** Of all users in tests. */
     public static final String PASSWORD = "a password of tests";

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two real ejabberds on one database, with the test in the place of their nodes. */
 @Tag("servers")
+@Tag("full")
 class PresenceServersTest {
 
     private static final String RESUME = "<resume xmlns='urn:xmpp:sm:3' previd='%s' h='%d'/>";
@@ -127,7 +128,7 @@ class PresenceServersTest {
         bench.add("chosen", B);
         String table =
                 IntStream.range(0, 9)
-                        .mapToObj(i -> "Ｕser" + i + "@chat.test,password-" + i + "\n")
+                        .mapToObj(i -> "Ｕser" + i + "@chat.example.org,password-" + i + "\n")
                         .collect(Collectors.joining("", "用户名,密码\n", ""));
         assertEquals(0, bench.ask("POST", "imports?kind=users", table).get("id").asInt());
         assertEquals(List.of(0L, 1L), homed(), "a preview changes nothing");
@@ -190,7 +191,9 @@ class PresenceServersTest {
         bench.add("other", B);
         try (SmackUser other = new SmackUser(bench.site, "other", address(B), bench.port);
                 BareStream one = present("one", A)) {
-            one.ask("<presence type='subscribe' to='other@chat.test'/>", "from='other@chat.test/");
+            one.ask(
+                    "<presence type='subscribe' to='other@chat.example.org'/>",
+                    "from='other@chat.example.org/");
             assertEquals(
                     "2",
                     postgres.query(
@@ -214,11 +217,11 @@ class PresenceServersTest {
         postgres.query(
                 "INSERT INTO rosterusers"
                         + " (username, jid, nick, subscription, ask, askmessage, server, subscribe)"
-                        + " VALUES ('leaver', 'contact@chat.test', '', 'F', 'N', '', 'N', ''),"
-                        + " ('contact', 'leaver@chat.test', '', 'T', 'N', '', 'N', '')");
+                        + " VALUES ('leaver', 'contact@chat.example.org', '', 'F', 'N', '', 'N', ''),"
+                        + " ('contact', 'leaver@chat.example.org', '', 'T', 'N', '', 'N', '')");
         try (BareStream contact = present("contact", B);
                 BareStream leaver = present("leaver", A)) {
-            contact.await("from='leaver@chat.test/");
+            contact.await("from='leaver@chat.example.org/");
 
             bench.ask("DELETE", "users/leaver", "");
 
@@ -242,7 +245,7 @@ class PresenceServersTest {
                     BareStream silent = present("silent", A)) {
                 watcher.subscribe("silent");
                 silent.await("type='subscribe'");
-                silent.say("<presence type='subscribed' to='watcher@chat.test'/>");
+                silent.say("<presence type='subscribed' to='watcher@chat.example.org'/>");
                 until("the watcher sees across the link", () -> watcher.sees("silent") == 1);
                 written = writer.open();
                 read = reader.open();

@@ -21,9 +21,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Either node is killed at random moments of backup, transfer and restore. The run ends well by
@@ -31,8 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("system")
 @Order(21)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("database servers")
+@Tag("full")
 class ColdKillIT {
 
     /** Names the seed of a failed run, to have the same moments again. */
@@ -147,11 +143,13 @@ class ColdKillIT {
         cold.awaitDone(run, LIMIT);
         long took = System.nanoTime() - began;
         assertCopied(pair);
-        Await.until(
-                "the reader sees what was restored",
-                Duration.ofSeconds(30),
-                watch::describe,
-                watch::seesNewest);
+        Await.withoutRetry(
+                () ->
+                        Await.until(
+                                "the reader sees what was restored",
+                                Duration.ofSeconds(30),
+                                watch::describe,
+                                watch::seesNewest));
         watch.assertGood();
         cold.cluster().awaitNormal();
         return took;

@@ -27,9 +27,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Sets that are damaged, foreign or locked, and disks that are full: each is refused with its
@@ -37,8 +34,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("system")
 @Order(22)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("database servers")
+@Tag("full")
 class ColdRefusalsIT {
 
     private static final ReferenceDatabase DATABASE = ReferenceDatabase.ALL.get(0);

@@ -23,9 +23,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The eleven databases of the reference, once in PostgreSQL and once in MariaDB, each with a user
@@ -33,8 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("system")
 @Order(20)
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("database servers")
+@Tag("full")
 class ColdStandbyIT {
 
     private static final List<EnginePair.Kind> KINDS = List.of(EnginePair.Kind.values());

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The servers and databases that the tests of cold copies stand on. */
 @Tag("servers")
+@Tag("full")
 class EnginePairTest {
 
     private static final int ROWS = 40;

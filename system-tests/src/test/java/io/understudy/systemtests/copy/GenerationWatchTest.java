@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the reader of a standby's databases takes for whole, and what not. */
 @Tag("servers")
+@Tag("full")
 class GenerationWatchTest {
 
     private static final ReferenceDatabase EAD =

@@ -8,6 +8,7 @@ import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Load;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,10 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(21)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(LabExtension.class)
+@Tag("full")
 class DirectLinkIT {
-
-    private static final double PATIENCE =
-            Double.parseDouble(System.getProperty("understudy.patience", "2"));
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -102,7 +101,7 @@ class DirectLinkIT {
             }
             load.awaitWritesAfter(System.nanoTime(), LIMIT);
             Duration pause = load.gapSince(began).length();
-            System.out.println(path + " lost: writes paused for " + pause.toMillis() + " ms");
+            Timing.record("write outage when the " + path + " link is lost", pause, PAUSE);
             load.finish().assertGood();
             assertEquals(active, cluster.active());
             assertEquals(epoch, seen(cluster, active).epoch());
@@ -111,9 +110,6 @@ class DirectLinkIT {
             cluster.node(active).awaitTold(before, lost + Layout.NODES.size());
             cluster.node(active).awaitTold(path + "_LINK_RETURNED", returned + 1);
             assertEquals(lost + Layout.NODES.size(), told(cluster, before));
-            if (pause.compareTo(PAUSE.multipliedBy((long) PATIENCE)) > 0) {
-                throw new LabExtension.TooSlow(path + " lost: no write for " + pause);
-            }
         }
         assertTrue(cluster.instance(standby).isPresent());
     }

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
@@ -17,22 +18,15 @@ import org.opentest4j.TestAbortedException;
  * with the reason.
  */
 final class LabExtension
-        implements ExecutionCondition, ParameterResolver, TestExecutionExceptionHandler {
+        implements ExecutionCondition,
+                ParameterResolver,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler {
 
     /** Looked for once, as a switch is made for it. */
     private static final String OBSTACLE = Lab.obstacle();
 
     private static final Namespace OURS = Namespace.create(LabExtension.class);
-
-    /** A bound was missed; the lab is as whole as ever. */
-    static final class TooSlow extends AssertionError {
-
-        private static final long serialVersionUID = 1L;
-
-        TooSlow(String what) {
-            super(what);
-        }
-    }
 
     /** The lab that is shared; JUnit closes it at the end of all classes at the latest. */
     static final class Shared implements AutoCloseable {
@@ -100,9 +94,21 @@ final class LabExtension
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable cause)
             throws Throwable {
-        if (!(cause instanceof TestAbortedException || cause instanceof TooSlow)) {
+        if (!(cause instanceof TestAbortedException)) {
             shared(context).abandon("lab-" + context.getDisplayName(), cause);
         }
         throw cause;
+    }
+
+    @Override
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable cause)
+            throws Throwable {
+        handleTestExecutionException(context, cause);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable cause)
+            throws Throwable {
+        handleTestExecutionException(context, cause);
     }
 }

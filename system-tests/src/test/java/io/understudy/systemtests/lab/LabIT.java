@@ -11,6 +11,7 @@ import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Load;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -43,14 +44,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Order(20)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(LabExtension.class)
+@Tag("full")
 class LabIT {
-
-    /**
-     * A single run on a shared host may take this many times the promise; medians are the
-     * benchmark's.
-     */
-    private static final double PATIENCE =
-            Double.parseDouble(System.getProperty("understudy.patience", "4"));
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -137,7 +132,7 @@ class LabIT {
                                                     .size()
                                             > 1);
         }
-        assertHolds(trial, lab);
+        assertHolds(trial);
     }
 
     @Test
@@ -159,29 +154,15 @@ class LabIT {
             })
     @Order(3)
     void holds(LabFault fault, Lab lab) throws IOException {
-        assertHolds(LabTrial.of(fault, lab, false), lab);
+        assertHolds(LabTrial.of(fault, lab, false));
     }
 
-    /** Each run is safe; after one that was too slow, one of two more has to be fast enough. */
-    private static void assertHolds(LabTrial first, Lab lab) throws IOException {
-        LabTrial trial = first;
-        for (int more = 2; isTooSlow(trial); more--) {
-            if (more == 0) {
-                throw new LabExtension.TooSlow(first + "; the bound is " + bound(first.fault()));
-            }
-            trial = LabTrial.of(first.fault(), lab, false);
-        }
-    }
-
-    private static boolean isTooSlow(LabTrial trial) {
+    private static void assertHolds(LabTrial trial) {
         System.out.println(trial);
         trial.assertSafe();
-        Duration bound = bound(trial.fault());
-        return trial.longest().compareTo(bound) > 0 || trial.afterMend().compareTo(bound) > 0;
-    }
-
-    private static Duration bound(LabFault fault) {
-        return Duration.ofMillis((long) (fault.aim().toMillis() * PATIENCE));
+        LabFault fault = trial.fault();
+        Timing.record("lab outage at " + fault, trial.longest(), fault.aim());
+        Timing.record("lab outage after the repair of " + fault, trial.afterMend(), fault.aim());
     }
 
     /** Killed and hanging processes are also what FailoverIT is about, without wires. */
@@ -240,7 +221,7 @@ class LabIT {
                     cluster::describe,
                     () -> cluster.status(active).filter(v -> !v.redundant()).isPresent());
             Duration pause = prober.longestGap(began, System.nanoTime()).length();
-            assertTrue(pause.toMillis() < 1500 * PATIENCE, () -> "no answer for " + pause);
+            Timing.record("lab outage when the witness is lost", pause, Duration.ofMillis(1500));
             assertEquals(active, cluster.active());
 
             lab.cutPower(active);

@@ -22,9 +22,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a fault of the lab's network does, and that nothing of a lab is left. */
+@Tag("full")
 class LabWiresTest {
 
     private static final String[] HOSTS = {"alpha", "beta", "witness", "client"};

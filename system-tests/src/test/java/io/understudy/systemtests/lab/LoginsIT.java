@@ -13,6 +13,7 @@ import io.understudy.systemtests.NodeApi;
 import io.understudy.systemtests.PartServices;
 import io.understudy.systemtests.lab.WiredFloor.LaptopMethod;
 import io.understudy.systemtests.lab.WiredFloor.PortLogin;
+import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -159,20 +160,13 @@ class LoginsIT {
     }
 
     /**
-     * Strikes among logins. Nobody is ever refused; after a wait that was too long on a busy host,
-     * a second strike has to do better.
+     * Strikes among logins. Nobody is ever refused.
      *
      * @param strike does it to the active node, and returns what mends it
      */
     private static void goesOn(Lab lab, String what, Function<String, Runnable> strike)
             throws IOException {
-        Duration wait = longestWait(lab, what, strike);
-        if (wait.compareTo(LONGEST) >= 0) {
-            wait = longestWait(lab, what, strike);
-        }
-        if (wait.compareTo(LONGEST) >= 0) {
-            throw new LabExtension.TooSlow(what + ": somebody has waited for " + wait);
-        }
+        Timing.record("longest login at " + what, longestWait(lab, what, strike), LONGEST);
     }
 
     private static Duration longestWait(Lab lab, String what, Function<String, Runnable> strike)
@@ -269,10 +263,14 @@ class LoginsIT {
     /** Returns the number of the youngest session that meets a condition. */
     private static String awaitSession(Layout layout, String condition) {
         String query = "SELECT max(radacctid) FROM radacct WHERE " + condition;
-        return Await.value(
-                "a session with " + condition,
-                LIMIT,
-                () -> Optional.of(PartServices.query(layout, query)).filter(id -> !id.isEmpty()));
+        return Await.withoutRetry(
+                () ->
+                        Await.value(
+                                "a session with " + condition,
+                                LIMIT,
+                                () ->
+                                        Optional.of(PartServices.query(layout, query))
+                                                .filter(id -> !id.isEmpty())));
     }
 
     @Test

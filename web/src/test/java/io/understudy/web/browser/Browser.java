@@ -2,6 +2,7 @@ package io.understudy.web.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.testsupport.WaitTimeoutError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -234,7 +235,7 @@ public final class Browser implements AutoCloseable {
         long end = System.nanoTime() + LIMIT.toNanos();
         while (!holds(condition)) {
             if (System.nanoTime() > end) {
-                throw new AssertionError(
+                throw new WaitTimeoutError(
                         condition + " never held in: " + value("document.body.innerText").asText());
             }
             pause();

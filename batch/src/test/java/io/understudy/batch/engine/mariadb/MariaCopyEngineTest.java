@@ -2,7 +2,6 @@ package io.understudy.batch.engine.mariadb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.batch.engine.Access;
@@ -10,6 +9,7 @@ import io.understudy.batch.engine.Beside;
 import io.understudy.batch.engine.CopyEngineContract;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.server.RealMaria;
+import io.understudy.testsupport.Timing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** MariaDB of this host. */
 @Tag("servers")
+@Tag("full")
 class MariaCopyEngineTest extends CopyEngineContract {
 
     private final RealMaria server;
@@ -110,7 +111,10 @@ class MariaCopyEngineTest extends CopyEngineContract {
             reader.setAutoCommit(false);
             statement.executeQuery("SELECT * FROM left_half").close();
             List<String> ended = new ArrayList<>();
-            assertTimeout(Duration.ofSeconds(20), () -> engine.swap(access, ended::add));
+            long began = System.nanoTime();
+            engine.swap(access, ended::add);
+            Timing.recordSince(
+                    "MariaDB swap beside an open transaction", began, Duration.ofSeconds(20));
             assertTrue(ended.get(0).startsWith("user 'root' from "), ended::toString);
             assertThrows(SQLException.class, () -> statement.execute("SELECT 1"));
         }

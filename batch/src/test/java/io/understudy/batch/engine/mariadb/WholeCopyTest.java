@@ -25,6 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 /** A MariaDB database arrives whole and unchanged on a standby that never had it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("servers")
+@Tag("full")
 class WholeCopyTest {
 
     private final RealMaria server;

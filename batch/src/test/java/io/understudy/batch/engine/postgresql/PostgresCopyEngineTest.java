@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** PostgreSQL of this host. */
 @Tag("servers")
+@Tag("full")
 class PostgresCopyEngineTest extends CopyEngineContract {
 
     private final RealPostgres server;

@@ -2,7 +2,6 @@ package io.understudy.batch.engine.postgresql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.batch.engine.Access;
@@ -10,6 +9,7 @@ import io.understudy.batch.engine.Beside;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.CopyEngineContract;
 import io.understudy.batch.engine.server.RealPostgres;
+import io.understudy.testsupport.Timing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Clients of a cold copy when a restore replaces it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("servers")
+@Tag("full")
 class PostgresSwapTest {
 
     private final RealPostgres server;
@@ -59,7 +60,10 @@ class PostgresSwapTest {
             reader.setAutoCommit(false);
             statement.executeQuery("SELECT * FROM t").close();
             List<String> ended = new ArrayList<>();
-            assertTimeout(Duration.ofSeconds(30), () -> engine.swap(access, ended::add));
+            long began = System.nanoTime();
+            engine.swap(access, ended::add);
+            Timing.recordSince(
+                    "PostgreSQL swap beside an open transaction", began, Duration.ofSeconds(30));
             assertEquals(1, ended.size(), ended::toString);
             assertTrue(ended.get(0).startsWith("user 'open_db' from "), ended::toString);
             assertThrows(SQLException.class, () -> statement.execute("SELECT 1"));

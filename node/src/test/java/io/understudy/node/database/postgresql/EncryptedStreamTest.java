@@ -68,6 +68,7 @@ class EncryptedStreamTest {
     }
 
     @Test
+    @Tag("full")
     void whoListensSeesNeitherRowsNorPasswords() throws Exception {
         Path seen = directory.resolve("seen");
         Process listener =

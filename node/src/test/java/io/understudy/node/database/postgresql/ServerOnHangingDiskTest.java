@@ -12,6 +12,7 @@ import io.understudy.host.process.FrozenDisk;
 import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.StopMode;
 import io.understudy.node.database.DatabaseException;
+import io.understudy.testsupport.Timing;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real server on a disk whose writes hang: it cannot be killed, and counts as ended. */
 @Tag("servers")
+@Tag("full")
 class ServerOnHangingDiskTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -65,10 +67,7 @@ class ServerOnHangingDiskTest {
 
             long begun = System.nanoTime();
             alpha.engine.stop(TWO, StopMode.KILL, LIMIT);
-            long took = System.nanoTime() - begun;
-            System.out.printf(
-                    "a server on a hung disk is given up after %d ms%n", took / 1_000_000);
-            assertTrue(took < TimeUnit.SECONDS.toNanos(6), "given up after " + took);
+            Timing.recordSince("stop of PostgreSQL on a hung disk", begun, Duration.ofSeconds(6));
             assertEquals(DatabaseRole.STOPPED, alpha.engine.observe().role());
             DatabaseException beside =
                     assertThrows(

@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged PostgreSQL on one node, and one that the host's owner installed on the other. */
 @Tag("servers")
+@Tag("full")
 class TwoBuildsTest {
 
     /** Names the directory of a PostgreSQL 18 for this test. */
@@ -36,7 +38,11 @@ class TwoBuildsTest {
 
     @Test
     void eachOpensWhatTheOtherWrote() throws Exception {
-        String own = Optional.ofNullable(System.getenv(VARIABLE)).orElse("/usr/lib/postgresql/18");
+        String own =
+                Stream.of(System.getenv(VARIABLE), "/usr/lib/postgresql/18")
+                        .filter(home -> home != null && Files.isDirectory(Path.of(home)))
+                        .findFirst()
+                        .orElse("/opt/understudy-test-tools/postgresql");
         assumeTrue(
                 Files.exists(Path.of(own, "bin/postgres")),
                 "there is no PostgreSQL 18 in " + own + "; name one by " + VARIABLE);

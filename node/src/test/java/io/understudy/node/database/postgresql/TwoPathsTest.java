@@ -8,6 +8,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.node.database.Progress;
 import io.understudy.node.database.Upstream;
+import io.understudy.testsupport.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -73,8 +74,8 @@ class TwoPathsTest {
                     at(beta, beta.member.address()), Optional.of(DatabasePair.direct(beta.member)));
             long began = System.nanoTime();
             alpha.execute("INSERT INTO t VALUES (1)");
-            long millis = (System.nanoTime() - began) / 1_000_000;
-            assertTrue(millis < 3000, "a commit waited for " + millis + " ms");
+            Timing.recordSince(
+                    "commit while replication changes its path", began, Duration.ofSeconds(3));
             Wait.until("by the other", LIMIT, () -> streamsFrom(beta).equals(main));
             assertTrue(alpha.engine.observe().standbyAttached());
             assertEquals(ReplicationMode.SYNCHRONOUS, alpha.engine.observe().replication());

@@ -13,39 +13,38 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A pair on Payara 7, started by {@code bin/understudy} on a JDK 21 or later. The backup has no
- * Hazelcast until it has taken over.
+ * Both supported platforms, started by {@code bin/understudy}: Payara 6 on Java 17, and Payara 7 on
+ * Java 21 or later. The other system tests run on the one that the launcher picks.
  */
 @Tag("system")
 @Order(100)
-class NewestServerIT {
+@Tag("full")
+class PlatformsIT {
 
     private static final int GRID_PORT = 24001;
 
     @TempDir private Path root;
 
-    @Test
-    void aPairServesCopiesAndFailsOverWithoutItsDataGrid() throws Exception {
-        Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
-        Optional<Path> jdk = newJdk();
-        Assumptions.assumeTrue(jdk.isPresent(), "there is no JDK 21 or later in /usr/lib/jvm");
-        Place place = byScript(jdk.get(), install());
+    /** The backup has no Hazelcast until it has taken over. */
+    @ParameterizedTest(name = "Payara {0}")
+    @ValueSource(ints = {6, 7})
+    void aPairServesCopiesAndFailsOverWithoutItsDataGrid(int payara) throws Exception {
+        Place place = byScript(jdk(payara).home(), install());
         Cluster cluster = Cluster.makeAt(name -> place);
         try {
             Layout layout = cluster.layout();
             int https = withHttps(layout);
             InetAddress beta = InetAddress.getByName(layout.address(Layout.BETA));
             try (ServerSocket taken = new ServerSocket(GRID_PORT, 1, beta)) {
-                start(cluster);
+                start(cluster, payara);
                 cluster.node(Layout.BETA).awaitTold("GRID_FAILS", 1);
                 String events = cluster.node(Layout.BETA).events();
                 assertTrue(events.contains(Integer.toString(taken.getLocalPort())), events);
@@ -59,13 +58,29 @@ class NewestServerIT {
                 assertEquals(0, cluster.node(Layout.BETA).told("GRID_JOINED"));
             }
         } catch (Exception | AssertionError e) {
-            cluster.abandon("newest-server", e);
+            cluster.abandon("payara-" + payara, e);
             throw e;
         }
         cluster.close();
     }
 
-    private static void start(Cluster cluster) throws IOException {
+    /** In a network namespace without a route, so that no name server is asked. */
+    @ParameterizedTest(name = "Payara {0}")
+    @ValueSource(ints = {6, 7})
+    void theDemoWithItsServicesStartsWhereTheHostNameDoesNotResolve(int payara) throws Exception {
+        List<String> command = new ArrayList<>(List.of("unshare", "--uts", "--net", "sh", "-ec"));
+        command.add("hostname no-such-name; ip link set lo up; exec \"$@\"");
+        command.addAll(List.of("sh", "env", "JAVA_HOME=" + jdk(payara).home(), "sh"));
+        command.addAll(List.of(install().toString(), "demo", "--aaa", "--headless"));
+        try (DemoProcess demo = new DemoProcess(command)) {
+            demo.await("(READY) ");
+            demo.await("(RADIUS) ");
+            assertTrue(demo.launcherLog(Layout.ALPHA).contains("no-such-name leads to no address"));
+            demo.stopAndCheck();
+        }
+    }
+
+    private static void start(Cluster cluster, int payara) throws IOException {
         cluster.startAll(Layout.MEMBERS);
         String replicated = "protection: synchronous\n";
         cluster.apply(
@@ -74,7 +89,7 @@ class NewestServerIT {
         cluster.awaitNormal();
         for (String node : Layout.NODES) {
             String command = Files.readString(Path.of("/proc/" + cluster.server(node), "cmdline"));
-            assertTrue(command.contains("/lib/server-7/"), command);
+            assertTrue(command.contains("/lib/server-" + payara + "/"), command);
         }
     }
 
@@ -114,19 +129,11 @@ class NewestServerIT {
         }
     }
 
-    private static Optional<Path> newJdk() throws IOException {
-        Path all = Path.of("/usr/lib/jvm");
-        try (Stream<Path> homes = Files.isDirectory(all) ? Files.list(all) : Stream.empty()) {
-            for (Path home : homes.sorted().toList()) {
-                Path release = home.resolve("release");
-                if (Files.isRegularFile(release)
-                        && Files.readAllLines(release).stream()
-                                .anyMatch(l -> l.matches("JAVA_VERSION=\"(2[1-9]|[3-9]\\d).*"))) {
-                    return Optional.of(home);
-                }
-            }
-        }
-        return Optional.empty();
+    private static Jdk jdk(int payara) {
+        Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
+        return Jdk.forPayara(payara)
+                .orElseGet(
+                        () -> Assumptions.abort("no JDK for Payara " + payara + " is installed"));
     }
 
     /** Class archives of this JDK must not replace those of the other tests. */

@@ -1,0 +1,132 @@
+package io.understudy.systemtests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+
+/**
+ * A pair installed by steps 1 to 4 of the set-up guide, on which tests follow the set-up pages of
+ * the services. Each page replaces the group of the one before.
+ */
+final class GuidePair implements AutoCloseable {
+
+    private static final Duration LIMIT = Duration.ofSeconds(150);
+
+    private final BareHosts hosts;
+    private CompletableFuture<Void> setup;
+
+    private GuidePair(BareHosts hosts) {
+        this.hosts = hosts;
+    }
+
+    static GuidePair install() throws IOException, InterruptedException {
+        GuidePair pair = new GuidePair(BareHosts.make());
+        try {
+            String guide = pair.hosts.guide();
+            BareHosts.follow(guide.substring(0, guide.indexOf("**5. ")), pair::install);
+            pair.setup.join();
+            return pair;
+        } catch (IOException | RuntimeException | AssertionError e) {
+            pair.close();
+            throw e;
+        }
+    }
+
+    private void install(String host, String lines) {
+        if (lines.contains("understudy setup ")) {
+            setup = hosts.beginSetup(host, lines);
+        } else if (BareHosts.CODE.matcher(lines).find()) {
+            hosts.type(host, "understudy join " + hosts.awaitCode(Layout.ALPHA));
+        } else {
+            hosts.typeAtHome(host, lines);
+        }
+    }
+
+    BareHosts hosts() {
+        return hosts;
+    }
+
+    /** Types the shell blocks of a section word for word. Each must name its hosts. */
+    void follow(String page, String heading) throws IOException {
+        follow(page, heading, hosts::type);
+    }
+
+    /** As {@link #follow(String, String)}, for a section that needs input or a wait. */
+    void follow(String page, String heading, BareHosts.Typist typist) throws IOException {
+        String section =
+                Pattern.compile("(?s)\n## " + Pattern.quote(heading) + "\n.*?(?=\n## |\\z)")
+                        .matcher(hosts.page(page))
+                        .results()
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(page + " has no section " + heading))
+                        .group();
+        long blocks = Pattern.compile("```sh").matcher(section).results().count();
+        assertEquals(
+                Math.max(1, blocks),
+                BareHosts.follow(section, typist),
+                "each shell block of '" + heading + "' must start with '# on HOST'");
+    }
+
+    /** Waits until the status shows that alpha serves the instance and beta can take over. */
+    void awaitReady(String instance) {
+        awaitOutput(
+                Layout.ALPHA, "understudy status", "alpha serves " + instance + "; beta stands by");
+    }
+
+    /** Repeats a command until its output matches {@code pattern}. */
+    void awaitOutput(String host, String lines, String pattern) {
+        AtomicReference<String> last = new AtomicReference<>("");
+        Await.until(
+                "'" + lines + "' on " + host + " shows " + pattern,
+                LIMIT,
+                last::get,
+                () -> {
+                    last.set(hosts.at(host).type(lines + "\n").output());
+                    boolean shown = Pattern.compile(pattern).matcher(last.get()).find();
+                    if (!shown) {
+                        // Each look may start a JVM.
+                        Await.pass(Duration.ofSeconds(1));
+                    }
+                    return shown;
+                });
+    }
+
+    /** Waits until a service's REST answers on both nodes. */
+    void awaitService(String path) {
+        for (String node : Layout.NODES) {
+            awaitOutput(node, curl(node, path) + " -o /dev/null -w '%{http_code}'", "^200$");
+        }
+    }
+
+    /** Sends the request that a page of the console would send. */
+    JsonNode request(String node, String method, String path, String json) throws IOException {
+        String body = json.isEmpty() ? "" : " -d '" + json + "'";
+        return new JsonMapper()
+                .readTree(
+                        hosts.type(
+                                node, curl(node, path) + " --fail-with-body -X " + method + body));
+    }
+
+    /** Returns the command that reads a path of a node's REST. */
+    static String curl(String node, String path) {
+        return ("curl -sS -H \"Authorization: Bearer $(cat /var/lib/understudy/token)\""
+                        + " -H 'Content-Type: application/json' http://10.77.0.%d:8080/api/v1/%s")
+                .formatted(Layout.NODES.indexOf(node) + 1, path);
+    }
+
+    /** Moves an instance to beta. */
+    void switchOver(String instance) {
+        hosts.type(Layout.ALPHA, "understudy switchover " + instance + " --wait 60s");
+    }
+
+    @Override
+    public void close() throws IOException {
+        hosts.close();
+    }
+}

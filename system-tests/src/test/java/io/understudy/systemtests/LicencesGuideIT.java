@@ -1,0 +1,54 @@
+package io.understudy.systemtests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** docs/licences.md, typed word for word. */
+@Tag("system")
+@Tag("full")
+@Order(202)
+@ExtendWith(GuidePairExtension.class)
+class LicencesGuideIT {
+
+    @Test
+    void aProductRegistersAndReportsAcrossASwitchover(GuidePair pair) throws Exception {
+        BareHosts hosts = pair.hosts();
+        pair.follow("licences.md", "Set up");
+        pair.awaitReady("licences");
+        pair.awaitService("licences/address");
+
+        String account =
+                pair.request(Layout.ALPHA, "POST", "licences/accounts", "{\"name\": \"campus\"}")
+                        .at("/account/id")
+                        .asText();
+        JsonNode token =
+                pair.request(
+                        Layout.ALPHA,
+                        "POST",
+                        "licences/accounts/" + account + "/tokens",
+                        "{\"days\": 1, \"most\": 1}");
+        JsonNode address = pair.request(Layout.ALPHA, "GET", "licences/address", "");
+        hosts.type(
+                BareHosts.CLIENT,
+                "echo '%s' > token.txt; echo '%s' > authority.pem"
+                        .formatted(token.get("token").asText(), address.get("authority").asText()));
+        pair.follow("licences.md", "From an account to a registered product");
+        assertEquals(List.of("4"), reportedUse(pair));
+
+        pair.switchOver("licences");
+        hosts.type(BareHosts.CLIENT, "sh client.sh /var/lib/router/licence report 5");
+        assertEquals(List.of("5"), reportedUse(pair));
+    }
+
+    private static List<String> reportedUse(GuidePair pair) throws Exception {
+        return pair.request(Layout.BETA, "GET", "licences/registrations", "")
+                .get("registrations")
+                .findValuesAsText("used");
+    }
+}

@@ -1,0 +1,69 @@
+package io.understudy.systemtests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.understudy.presence.bench.ChatSite;
+import io.understudy.presence.bench.PresenceBench;
+import io.understudy.presence.bench.SmackUser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** docs/presence.md, typed word for word, with Smack as the client. */
+@Tag("system")
+@Tag("full")
+@Order(203)
+@ExtendWith(GuidePairExtension.class)
+class PresenceGuideIT {
+
+    private static final int CLIENT_PORT = 5222;
+
+    @Test
+    void usersAtDifferentHomesChat(GuidePair pair, @TempDir Path directory) throws Exception {
+        BareHosts hosts = pair.hosts();
+        for (String node : Layout.NODES) {
+            hosts.restoreUnit(node, "ejabberd.service");
+        }
+        String password =
+                "printf '%s\\n' '" + ChatSite.PASSWORD + "' > password; exec < password\n";
+        pair.follow(
+                "presence.md",
+                "Set up",
+                (host, lines) -> {
+                    hosts.type(host, lines.contains("users add ") ? password + lines : lines);
+                    if (lines.contains("understudy apply ")) {
+                        pair.awaitOutput(host, "understudy users", "takes users +takes users");
+                    }
+                });
+        hosts.type(Layout.ALPHA, password + "understudy users add day-shift");
+        pair.awaitOutput(
+                Layout.ALPHA,
+                GuidePair.curl(Layout.ALPHA, "presence"),
+                "(?s)(\"linked\":true.*){2}");
+
+        Files.writeString(
+                directory.resolve("authority.pem"),
+                hosts.type(Layout.ALPHA, "openssl x509 -in /etc/understudy/chat.pem"));
+        ChatSite site = new ChatSite(directory);
+        hosts.lab().asClient(() -> chat(site));
+    }
+
+    private static Void chat(ChatSite site) throws IOException {
+        try (SmackUser night = new SmackUser(site, "night-shift", "10.77.0.101", CLIENT_PORT);
+                SmackUser day = new SmackUser(site, "day-shift", "10.77.0.102", CLIENT_PORT)) {
+            assertTrue(night.send("day-shift", "all quiet"));
+            PresenceBench.until("the message arrives", () -> !day.received.isEmpty());
+            assertEquals(List.of("all quiet"), day.received);
+            return null;
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Support for the tests of all modules; see docs/testing.md. */
+package io.understudy.testsupport;
