@@ -359,11 +359,18 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Tests use file names in many scripts, and compare English messages. -->
+            <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
+            <excludedEnvironmentVariables>LANGUAGE,LC_ALL,LC_CTYPE,LC_MESSAGES</excludedEnvironmentVariables>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
+          <configuration>
+            <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
+            <excludedEnvironmentVariables>LANGUAGE,LC_ALL,LC_CTYPE,LC_MESSAGES</excludedEnvironmentVariables>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two servers as processes of their own, one PostgreSQL, and a device that knows both. */
 @Tag("servers")
+@Tag("full")
 class ServersWithDatabaseTest {
 
     private static final String SECRET = "between-us";

@@ -130,10 +130,10 @@ class QuorumLedgerTest extends LedgerContract {
 
     @Test
     void aVoterThatHangsDelaysNobody() throws Exception {
-        await(ledger(0).write(entry(2, 0, ALPHA, ALPHA, BETA)));
         // A write that waited for the mute voter would now outlast the test's own timeout.
         limit = Duration.ofHours(1);
         switchVoter(0, true);
+        await(ledger(0).write(entry(2, 0, ALPHA, ALPHA, BETA)));
         switchVoter(1, false);
         NodeConfiguration beta = nodes.node(TestNodes.BETA);
         // As with a stopped process, the kernel accepts and nobody answers.

@@ -30,7 +30,7 @@ public final class ChildJvm implements AutoCloseable {
 
     /** Sends a signal by name: KILL, STOP, CONT. */
     public void signal(String name) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
+        new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                 .inheritIO()
                 .start()
                 .waitFor(5, TimeUnit.SECONDS);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two real licence servers, of which one is the other's centre. */
 @Tag("servers")
+@Tag("full")
 class CentreTest {
 
     private static PartPostgres postgres;

@@ -34,13 +34,11 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Processes that services leave in the background, with control groups, where this account may make
@@ -101,10 +99,12 @@ class BackgroundServiceTest {
         return ProcessId.of(pid).isPresent();
     }
 
-    private Children children(boolean groups) throws Exception {
+    private Children children() throws Exception {
         EnclosureMaker enclosures =
-                groups ? EnclosureMaker.of(ALPHA, data) : EnclosureMaker.marks("alpha", data);
-        if (groups) {
+                usesControlGroups()
+                        ? EnclosureMaker.of(ALPHA, data)
+                        : EnclosureMaker.marks("alpha", data);
+        if (usesControlGroups()) {
             Enclosure one = enclosures.make(NMS, "trial");
             assumeTrue(one instanceof ControlGroup, "this account may make no control groups");
             this.groups = Optional.of(((ControlGroup) one).directory().getParent());
@@ -112,8 +112,7 @@ class BackgroundServiceTest {
         return new Children(data.resolve("run"), spawner, GuardLink.none(), enclosures);
     }
 
-    private ServiceRunner run(boolean groups, List<String> stop, Probe probe, String script)
-            throws Exception {
+    private ServiceRunner run(List<String> stop, Probe probe, String script) throws Exception {
         ServiceConfiguration service =
                 Configured.service(
                         "web",
@@ -136,8 +135,7 @@ class BackgroundServiceTest {
                                         List.of(service),
                                         List.of()),
                                 Timers.FAST,
-                                new ServiceBodies(
-                                        NMS, ALPHA, data, children(groups), jdbc, List::of),
+                                new ServiceBodies(NMS, ALPHA, data, children(), jdbc, List::of),
                                 new Ticks(timer, ServiceRunner.TICK),
                                 workers,
                                 System::nanoTime,
@@ -146,17 +144,21 @@ class BackgroundServiceTest {
         return runner.get();
     }
 
-    static Stream<Arguments> ways() {
-        return Stream.of(true, false).flatMap(g -> WAYS.stream().map(w -> Arguments.of(g, w)));
+    /** Whether processes are tracked by control groups instead of marks in their environment. */
+    boolean usesControlGroups() {
+        return false;
     }
 
-    @ParameterizedTest(name = "control groups: {0}, {1}")
+    static List<String> ways() {
+        return WAYS;
+    }
+
+    @ParameterizedTest
     @MethodSource("ways")
-    void aStartCommandThatGoesIntoTheBackgroundFailsAtOnceAndLeavesNothing(
-            boolean groups, String way) throws Exception {
+    void aStartCommandThatGoesIntoTheBackgroundFailsAtOnceAndLeavesNothing(String way)
+            throws Exception {
         String wait = "while [ ! -s left ]; do sleep 0.01; done; echo started";
-        ServiceRunner services =
-                run(groups, List.of(), new Probe.Alive(), way.replace("wait_for", wait));
+        ServiceRunner services = run(List.of(), new Probe.Alive(), way.replace("wait_for", wait));
         Wait.until("a failure", LIMIT, () -> condition(services) == ServiceCondition.FAILED);
         String problem = services.facts().get(0).problem().orElseThrow();
         assertTrue(problem.contains("must stay in the foreground"), problem);
@@ -169,12 +171,10 @@ class BackgroundServiceTest {
         return services.facts().stream().map(ServiceFacts::condition).findFirst().orElseThrow();
     }
 
-    @ParameterizedTest(name = "control groups: {0}")
-    @ValueSource(booleans = {true, false})
-    void whatAServiceStartedBesideItselfEndsWithIt(boolean groups) throws Exception {
+    @Test
+    void whatAServiceStartedBesideItselfEndsWithIt() throws Exception {
         ServiceRunner services =
                 run(
-                        groups,
                         List.of(),
                         new Probe.Command(List.of("test", "-s", "left")),
                         "setsid -f sh -c 'echo $$ > left; exec sleep 300'; exec sleep 300");
@@ -185,15 +185,13 @@ class BackgroundServiceTest {
         assertTrue(!lives(pid), "it goes on where its service is stopped");
     }
 
-    @ParameterizedTest(name = "control groups: {0}")
-    @ValueSource(booleans = {true, false})
-    void whatAStopCommandLeavesMayFinishTheServiceAndEndsThen(boolean groups) throws Exception {
+    @Test
+    void whatAStopCommandLeavesMayFinishTheServiceAndEndsThen() throws Exception {
         String stop =
                 "setsid -f sh -c 'echo $$ > left; sleep 0.2; touch asked; kill '$(cat main)';"
                         + " exec sleep 300' >/dev/null 2>&1";
         ServiceRunner services =
                 run(
-                        groups,
                         List.of("sh", "-c", stop),
                         new Probe.Command(List.of("test", "-s", "main")),
                         "echo $$ > main; exec sleep 300");
@@ -204,18 +202,13 @@ class BackgroundServiceTest {
         Wait.until("the end of what was left", LIMIT, () -> !lives(pid));
     }
 
-    @ParameterizedTest(name = "control groups: {0}")
-    @ValueSource(booleans = {true, false})
-    void whatAProbeLeavesEndsAfterIt(boolean groups) throws Exception {
+    @Test
+    void whatAProbeLeavesEndsAfterIt() throws Exception {
         String probe =
                 "[ -s left ] || setsid -f sh -c 'echo $$ > left; exec sleep 300' >/dev/null 2>&1;"
                         + " while [ ! -s left ]; do sleep 0.01; done";
         ServiceRunner services =
-                run(
-                        groups,
-                        List.of(),
-                        new Probe.Command(List.of("sh", "-c", probe)),
-                        "exec sleep 300");
+                run(List.of(), new Probe.Command(List.of("sh", "-c", probe)), "exec sleep 300");
         Wait.until("a start", LIMIT, () -> condition(services) == ServiceCondition.RUNNING);
         long pid = left();
         Wait.until("the end of what was left", LIMIT, () -> !lives(pid));

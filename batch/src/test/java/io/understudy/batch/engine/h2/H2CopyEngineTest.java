@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** H2 in this process and in another one. */
 @Tag("servers")
+@Tag("full")
 class H2CopyEngineTest extends CopyEngineContract {
 
     H2CopyEngineTest() throws Exception {

@@ -45,7 +45,7 @@ class CopiesAnewTest {
 
     @Test
     void a_new_copy_that_does_not_work_is_neither_made_again_at_once_nor_kept() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, DatabasePair.freePort())) {
             DatabasePair.Side alpha = pair.alpha;

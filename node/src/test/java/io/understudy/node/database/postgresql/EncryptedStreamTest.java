@@ -48,7 +48,7 @@ class EncryptedStreamTest {
 
     @BeforeAll
     static void begin() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         pair = new DatabasePair(directory, binaries, PORT);
         alpha = pair.alpha;

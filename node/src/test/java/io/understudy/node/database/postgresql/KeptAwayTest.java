@@ -36,7 +36,7 @@ class KeptAwayTest {
 
     @Test
     void isNotCopiedAnewThoughItsControlFileKnowsOnlyTheFormerTimeline() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             DatabasePair.Side alpha = pair.alpha;

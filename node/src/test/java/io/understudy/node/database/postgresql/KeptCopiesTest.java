@@ -30,7 +30,7 @@ class KeptCopiesTest {
 
     @Test
     void aCopyMadeUnderLoadIsWholeByItselfAndADamagedOneIsRefused() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             DatabasePair.Side alpha = pair.alpha;

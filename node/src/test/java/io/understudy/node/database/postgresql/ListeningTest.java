@@ -26,9 +26,6 @@ class ListeningTest {
     private static final Epoch EPOCH = new Epoch(2);
 
     @TempDir(factory = QuickDirectory.class)
-    Path programs;
-
-    @TempDir(factory = QuickDirectory.class)
     Path directory;
 
     private static boolean answers(String address) {
@@ -42,8 +39,7 @@ class ListeningTest {
 
     @Test
     void aStandbyIsReadyForItAndAPrimarySaysThatItWaits() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(programs);
-        programs.toFile().setExecutable(true, false);
+        PostgresBinaries binaries = SharedBinaries.get();
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             pair.alpha.engine.primary(EPOCH, ReplicationMode.ASYNCHRONOUS, true, LIMIT);
             follow(pair);

@@ -30,15 +30,11 @@ class RolePasswordsTest {
     private static final String COUNT = "SELECT count(*) FROM rows";
 
     @TempDir(factory = QuickDirectory.class)
-    Path programs;
-
-    @TempDir(factory = QuickDirectory.class)
     Path directory;
 
     @Test
     void aPairServesOnAfterItsSecretWasChangedWhicheverCopyComesFirst() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(programs);
-        programs.toFile().setExecutable(true, false);
+        PostgresBinaries binaries = SharedBinaries.get();
         String first;
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT, "first-")) {
             pair.alpha.engine.primary(new Epoch(2), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
@@ -64,8 +60,7 @@ class RolePasswordsTest {
 
     @Test
     void aStandbyThatHasNotComeToItsPasswordsTakesOver() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(programs);
-        programs.toFile().setExecutable(true, false);
+        PostgresBinaries binaries = SharedBinaries.get();
         String role = PostgresPlace.SUPERUSER;
         String sessions = " FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND usename = ";
         String end = "SELECT pg_terminate_backend(pid)" + sessions + "'" + role + "'";

@@ -33,16 +33,12 @@ class ServerOnHangingDiskTest {
     private static final Epoch TWO = new Epoch(2);
 
     @TempDir(factory = QuickDirectory.class)
-    Path programs;
-
-    @TempDir(factory = QuickDirectory.class)
     Path directory;
 
     @Test
     @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aKilledServerThatHangsCountsAsEndedAndNothingIsStartedBesideIt() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(programs);
-        programs.toFile().setExecutable(true, false);
+        PostgresBinaries binaries = SharedBinaries.get();
         try (FrozenDisk disk = FrozenDisk.at(directory.resolve("alpha/databases"), 256);
                 DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             DatabasePair.Side alpha = pair.alpha;

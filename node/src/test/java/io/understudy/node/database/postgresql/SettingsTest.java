@@ -34,14 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Settings that operators give a database, which serves whatever they wrote. */
 @Tag("servers")
+@Tag("full")
 class SettingsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Epoch FIRST = new Epoch(2);
     private static final Epoch SECOND = new Epoch(4);
-
-    @TempDir(factory = QuickDirectory.class)
-    static Path programs;
 
     private static PostgresBinaries binaries;
 
@@ -54,8 +52,7 @@ class SettingsTest {
 
     @BeforeAll
     static void unpack() throws Exception {
-        binaries = PostgresBinaries.unpacked(programs);
-        programs.toFile().setExecutable(true, false);
+        binaries = SharedBinaries.get();
     }
 
     @BeforeEach

@@ -41,7 +41,7 @@ class SlotTest {
 
     @Test
     void bothMayMakeItAtOnce() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT);
                 Sessions first = Sessions.own(pair.alpha.place);

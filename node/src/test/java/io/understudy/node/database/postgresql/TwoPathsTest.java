@@ -52,7 +52,7 @@ class TwoPathsTest {
 
     @Test
     void theStreamMovesAndNobodyIsLetGo() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             DatabasePair.Side alpha = pair.alpha;
@@ -89,7 +89,7 @@ class TwoPathsTest {
 
     @Test
     void anAddressWhereNobodyListensIsPassedOver() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             DatabasePair.Side alpha = pair.alpha;
