@@ -98,14 +98,16 @@ public final class Load implements AutoCloseable {
     /** After a failed test: returns an error unless data and serving are proven to be safe. */
     Optional<AssertionError> unsafeOutcome() {
         close();
+        Optional<Map<Long, Integer>> held = held();
+        if (held.isEmpty()) {
+            return Optional.of(
+                    new AssertionError(
+                            "no database answers, so acknowledged writes cannot be checked;"
+                                    + " two served at once: "
+                                    + watch.violations()));
+        }
         try {
-            compare(
-                            held().orElseThrow(
-                                            () ->
-                                                    new AssertionError(
-                                                            "no database answers, so acknowledged writes cannot be checked; two served at once: "
-                                                                    + watch.violations())))
-                    .assertGood();
+            compare(held.get()).assertGood();
             return Optional.empty();
         } catch (AssertionError unsafe) {
             return Optional.of(unsafe);

@@ -108,7 +108,6 @@ class FailoverIT {
         assertEquals(after.epoch(), later.epoch());
     }
 
-    /** It leaves the instance at the other node, for the next test to bring home. */
     @Test
     @Order(6)
     @Tag("full")
@@ -119,6 +118,7 @@ class FailoverIT {
         cluster.awaitWhole(Layout.BETA);
         long after = cluster.instance(Layout.BETA).orElseThrow().epoch();
         assertTrue(after > before, "the epoch rises from " + before + ", and is " + after);
+        cluster.bringHome();
     }
 
     @Test

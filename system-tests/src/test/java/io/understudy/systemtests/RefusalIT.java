@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What is wrong is refused, by name, before anything is started or changed. */
 @Tag("system")
-@Order(6)
+@Order(13)
 @Tag("full")
 class RefusalIT {
 

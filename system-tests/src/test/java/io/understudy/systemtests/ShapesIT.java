@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clusters of other shapes than one pair: two to one, and balanced. */
 @Tag("system")
-@Order(12)
+@Order(13)
 @Tag("full")
 class ShapesIT {
 

@@ -46,18 +46,7 @@ public final class ServiceBodies {
                 jdbc);
     }
 
-    /** For tests: a node without ports. */
-    ServiceBodies(
-            InstanceName instance,
-            NodeName node,
-            Path data,
-            Children children,
-            JdbcProber jdbc,
-            Supplier<List<DatabaseAccess>> databases) {
-        this(new ServiceCommands(instance, node, data, children, databases), jdbc);
-    }
-
-    private ServiceBodies(ServiceCommands commands, JdbcProber jdbc) {
+    ServiceBodies(ServiceCommands commands, JdbcProber jdbc) {
         this.instance = commands.instance();
         this.node = commands.node();
         this.data = commands.data();

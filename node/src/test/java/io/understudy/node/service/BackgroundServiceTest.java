@@ -135,7 +135,9 @@ class BackgroundServiceTest {
                                         List.of(service),
                                         List.of()),
                                 Timers.FAST,
-                                new ServiceBodies(NMS, ALPHA, data, children(), jdbc, List::of),
+                                new ServiceBodies(
+                                        new ServiceCommands(NMS, ALPHA, data, children(), List::of),
+                                        jdbc),
                                 new Ticks(timer, ServiceRunner.TICK),
                                 workers,
                                 System::nanoTime,

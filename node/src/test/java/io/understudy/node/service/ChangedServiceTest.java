@@ -98,12 +98,14 @@ class ChangedServiceTest {
                         instance(services),
                         timers,
                         new ServiceBodies(
-                                NMS,
-                                ALPHA,
-                                data,
-                                MarkedChildren.of(data.resolve("run"), spawner, GuardLink.none()),
-                                jdbc,
-                                List::of),
+                                new ServiceCommands(
+                                        NMS,
+                                        ALPHA,
+                                        data,
+                                        MarkedChildren.of(
+                                                data.resolve("run"), spawner, GuardLink.none()),
+                                        List::of),
+                                jdbc),
                         new Ticks(timer, ServiceRunner.TICK),
                         workers,
                         System::nanoTime,

@@ -97,12 +97,14 @@ class ManualServiceTest {
                                 List.of()),
                         Timers.FAST,
                         new ServiceBodies(
-                                name,
-                                alpha,
-                                data,
-                                MarkedChildren.of(data.resolve("run"), spawner, GuardLink.none()),
-                                jdbc,
-                                List::of),
+                                new ServiceCommands(
+                                        name,
+                                        alpha,
+                                        data,
+                                        MarkedChildren.of(
+                                                data.resolve("run"), spawner, GuardLink.none()),
+                                        List::of),
+                                jdbc),
                         new Ticks(timer, ServiceRunner.TICK),
                         workers,
                         System::nanoTime,

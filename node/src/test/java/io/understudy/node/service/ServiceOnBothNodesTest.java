@@ -82,12 +82,14 @@ class ServiceOnBothNodesTest {
                 JdbcProber jdbc = new JdbcProber()) {
             ServiceBodies bodies =
                     new ServiceBodies(
-                            NMS,
-                            ALPHA,
-                            data,
-                            MarkedChildren.of(data.resolve("run"), spawner, GuardLink.none()),
-                            jdbc,
-                            List::of);
+                            new ServiceCommands(
+                                    NMS,
+                                    ALPHA,
+                                    data,
+                                    MarkedChildren.of(
+                                            data.resolve("run"), spawner, GuardLink.none()),
+                                    List::of),
+                            jdbc);
             StateFile state = bodies.state();
             state.tell(Map.of("UNDERSTUDY_ACTIVE", "beta"));
             try (ServiceRunner runner =

@@ -94,19 +94,21 @@ class ServiceRunnerTest {
                                 List.of()),
                         Timers.FAST,
                         new ServiceBodies(
-                                InstanceName.of("nms"),
-                                NodeName.of("alpha"),
-                                data,
-                                MarkedChildren.of(data.resolve("run"), spawner, GuardLink.none()),
-                                jdbc,
-                                () ->
-                                        List.of(
-                                                new DatabaseAccess(
-                                                        ADDRESS,
-                                                        5432,
-                                                        "nms",
-                                                        "nms",
-                                                        data.resolve("password")))),
+                                new ServiceCommands(
+                                        InstanceName.of("nms"),
+                                        NodeName.of("alpha"),
+                                        data,
+                                        MarkedChildren.of(
+                                                data.resolve("run"), spawner, GuardLink.none()),
+                                        () ->
+                                                List.of(
+                                                        new DatabaseAccess(
+                                                                ADDRESS,
+                                                                5432,
+                                                                "nms",
+                                                                "nms",
+                                                                data.resolve("password")))),
+                                jdbc),
                         new Ticks(timer, ServiceRunner.TICK),
                         workers,
                         System::nanoTime,

@@ -75,12 +75,14 @@ class ServiceUsesTest {
                                 List.of()),
                         Timers.FAST,
                         new ServiceBodies(
-                                NMS,
-                                NodeName.of("alpha"),
-                                data,
-                                MarkedChildren.of(data.resolve("run"), spawner, GuardLink.none()),
-                                jdbc,
-                                List::of),
+                                new ServiceCommands(
+                                        NMS,
+                                        NodeName.of("alpha"),
+                                        data,
+                                        MarkedChildren.of(
+                                                data.resolve("run"), spawner, GuardLink.none()),
+                                        List::of),
+                                jdbc),
                         new Ticks(timer, ServiceRunner.TICK),
                         workers,
                         System::nanoTime,

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
  * itself, and whoever reads the standby's databases meanwhile finds a whole generation.
  */
 @Tag("system")
-@Order(21)
+@Order(31)
 @Tag("full")
 class ColdKillIT {
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * reason, and live data stays as it is.
  */
 @Tag("system")
-@Order(22)
+@Order(32)
 @Tag("full")
 class ColdRefusalsIT {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
  * of its own, come to the standby by schedule.
  */
 @Tag("system")
-@Order(20)
+@Order(30)
 @Tag("full")
 class ColdStandbyIT {
 

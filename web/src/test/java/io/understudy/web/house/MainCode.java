@@ -10,6 +10,8 @@ final class MainCode implements ImportOption {
 
     @Override
     public boolean includes(Location location) {
-        return withoutTests.includes(location) && !location.contains("-tests.jar");
+        return withoutTests.includes(location)
+                && !location.contains("-tests.jar")
+                && !location.contains("/testsupport/");
     }
 }
