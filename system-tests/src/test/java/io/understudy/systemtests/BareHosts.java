@@ -199,8 +199,7 @@ final class BareHosts implements AutoCloseable {
 
     /** The host is gone when somebody reads the report. */
     private String log(String host) {
-        return at(host).type(
-                        "cd /var/lib/understudy/logs && tail -n 30 server.0.log $(find . -path '*service*' -type f) || true")
+        return at(host).type("find /var/lib/understudy/logs -name '*.log' -exec tail -n 30 {} +")
                 .output();
     }
 

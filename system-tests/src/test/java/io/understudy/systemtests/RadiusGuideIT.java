@@ -1,7 +1,5 @@
 package io.understudy.systemtests;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,16 +38,21 @@ class RadiusGuideIT {
     @Test
     void aUserLogsInByPapAndPeapOnBothNodes(GuidePair pair) throws Exception {
         BareHosts hosts = pair.hosts();
+        // radtest looks up the name of its own host.
+        hosts.type(BareHosts.CLIENT, "echo 10.77.0.4 client >> /etc/hosts");
         pair.follow(
                 "radius.md",
                 "Set up",
                 (host, lines) -> {
-                    String output = hosts.type(host, lines);
+                    if (lines.contains("radtest ")) {
+                        // The new user takes effect within a second.
+                        pair.awaitOutput(host, lines, "Received Access-Accept");
+                    } else {
+                        hosts.type(host, lines);
+                    }
                     if (lines.contains("understudy apply ")) {
                         pair.awaitReady("radius");
                         pair.awaitService("aaa/users");
-                    } else if (lines.contains("radtest ")) {
-                        assertTrue(output.contains("Received Access-Accept"), output);
                     }
                 });
 
