@@ -21,7 +21,9 @@ final class DemoProcess implements AutoCloseable {
 
     private static final Duration LIMIT = Cluster.SETTLE;
 
-    private final Path directory = Files.createTempDirectory("understudy-demo-test-");
+    /** Its name is short because the path of a data directory is limited to 92 characters. */
+    private final Path directory = Files.createTempDirectory("demo-");
+
     private final Path temporary = Files.createDirectory(directory.resolve("tmp"));
     private final Path output = directory.resolve("demo.log");
     private final Process process;

@@ -29,6 +29,7 @@ final class MariaServer extends EngineServer {
                         "mariadb-install-db",
                         "--no-defaults",
                         "--datadir=" + data(),
+                        "--tmpdir=" + directory(),
                         "--auth-root-authentication-method=normal",
                         "--skip-test-db"));
         // Carried out at each start before anybody can connect: no account is without a password.
@@ -53,6 +54,7 @@ final class MariaServer extends EngineServer {
                 SERVER.toString(),
                 "--no-defaults",
                 "--datadir=" + data(),
+                "--tmpdir=" + directory(),
                 "--init-file=" + directory().resolve("accounts.sql"),
                 "--socket=" + directory().resolve("socket"),
                 "--pid-file=" + directory().resolve("number"),

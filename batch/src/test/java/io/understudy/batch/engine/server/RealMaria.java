@@ -32,10 +32,13 @@ public final class RealMaria implements RealEngine {
         daemon = new Daemon("mysql");
         scratch = Files.createTempDirectory("understudy-scratch-");
         String data = "--datadir=" + daemon.directory.resolve("data");
+        // A starting server deletes all temporary tables in its tmpdir, also another server's.
+        String tmp = "--tmpdir=" + daemon.directory;
         daemon.command(
                 "mariadb-install-db",
                 "--no-defaults",
                 data,
+                tmp,
                 "--auth-root-authentication-method=normal",
                 "--skip-test-db");
         daemon.start(
@@ -43,6 +46,7 @@ public final class RealMaria implements RealEngine {
                 program.get().toString(),
                 "--no-defaults",
                 data,
+                tmp,
                 "--socket=" + daemon.directory.resolve("s"),
                 "--pid-file=" + daemon.directory.resolve("pid"),
                 "--bind-address=127.0.0.1",
