@@ -109,15 +109,18 @@ public class ServiceActCommand extends RemoteCommand {
         return before.isPresent() && Objects.equals(before.get().pid(), now.get().pid());
     }
 
-    /** The service where its instance is served; empty if that is not known at this moment. */
+    /**
+     * Returns the service on the node that was asked, which may be the standby for a service on
+     * both nodes; empty if it is not known at this moment.
+     */
     private Optional<ClusterView.Service> seen(NodeClient client) {
         try {
             ClusterView view = client.as(client.get("/api/v1/cluster"), ClusterView.class);
             return view.groups().stream()
                     .flatMap(g -> g.instances().stream())
-                    .filter(i -> i.name().equals(instance) && i.active() != null)
-                    .flatMap(i -> i.services().stream().filter(s -> i.active().equals(s.node())))
-                    .filter(s -> s.name().equals(service))
+                    .filter(i -> i.name().equals(instance))
+                    .flatMap(i -> i.services().stream())
+                    .filter(s -> s.name().equals(service) && s.node().equals(view.node()))
                     .findFirst();
         } catch (Failure e) {
             if (e.exitCode() == ExitCode.UNREACHABLE) {

@@ -21,6 +21,7 @@ class ServiceActCommandTest {
 
     private FakeNode node;
     private Terminal terminal;
+    private String active = "alpha";
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
@@ -53,9 +54,10 @@ class ServiceActCommandTest {
                 "GET /api/v1/cluster",
                 200,
                 """
-                {"groups": [{"instances": [{"name": "nms", "active": "alpha", "services": [%s]}]}]}\
+                {"node": "alpha",
+                 "groups": [{"instances": [{"name": "nms", "active": "%s", "services": [%s]}]}]}\
                 """
-                        .formatted(services));
+                        .formatted(active, services));
     }
 
     private int run(String action, String... more) {
@@ -97,6 +99,14 @@ class ServiceActCommandTest {
         isSeen("RUNNING", 6);
         assertEquals(ExitCode.DONE, run("restart"), terminal.err());
         assertEquals(4, node.calls().size(), node.calls()::toString);
+    }
+
+    @Test
+    void aRestartOnTheStandbyWatchesTheStandbysProcess() {
+        active = "beta";
+        isSeen("RUNNING", 5);
+        isSeen("RUNNING", 6);
+        assertEquals(ExitCode.DONE, run("restart", "--wait", "5s"), terminal.err());
     }
 
     @Test
