@@ -78,7 +78,8 @@ public record BuiltDistribution(Path home, Jdk jdk) {
                         "-Xmx48m"));
         Path archive = home.resolve("cache/command-" + jdk.version() + ".jsa");
         if (Files.exists(archive)) {
-            command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off"));
+            String silent = jdk.feature() < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off";
+            command.addAll(List.of("-XX:SharedArchiveFile=" + archive, silent));
         }
         command.add("--enable-native-access=ALL-UNNAMED");
         command.addAll(List.of("-D" + PROPERTY + "=" + home, "-cp", classPath()));

@@ -75,7 +75,8 @@ public record Jdk(Path home, String version) {
         return feature() >= 21 ? 7 : 6;
     }
 
-    private int feature() {
+    /** Returns its major version. */
+    int feature() {
         return Integer.parseInt(version.replaceAll("\\D.*", ""));
     }
 }
