@@ -10,23 +10,23 @@
   <description>Keeps a service alive on two servers: one plays, the other knows the part.</description>
 
   <modules>
-    <module>test-support</module>
-    <module>core</module>
-    <module>cluster</module>
-    <module>host</module>
-    <module>part</module>
-    <module>aaa</module>
-    <module>devices</module>
-    <module>licences</module>
-    <module>presence</module>
-    <module>node</module>
+    <module>tests/support</module>
+    <module>ha/core</module>
+    <module>ha/cluster</module>
+    <module>ha/host</module>
+    <module>services/common</module>
+    <module>services/radius</module>
+    <module>services/devices</module>
+    <module>services/licences</module>
+    <module>services/presence</module>
+    <module>ha/node</module>
     <module>ejb</module>
     <module>batch</module>
     <module>web</module>
     <module>ear</module>
-    <module>cli</module>
-    <module>dist</module>
-    <module>system-tests</module>
+    <module>tools/cli</module>
+    <module>tools/dist</module>
+    <module>tests/system</module>
   </modules>
 
   <properties>

@@ -15,9 +15,9 @@ class OneWordTest {
 
     private static final List<String> BUNDLES =
             List.of(
-                    "core/src/main/resources/io/understudy/core/text/messages_%s.properties",
-                    "core/src/main/resources/io/understudy/core/text/phrases_%s.properties",
-                    "cli/src/main/resources/io/understudy/cli/text/messages_%s.properties",
+                    "ha/core/src/main/resources/io/understudy/core/text/messages_%s.properties",
+                    "ha/core/src/main/resources/io/understudy/core/text/phrases_%s.properties",
+                    "tools/cli/src/main/resources/io/understudy/cli/text/messages_%s.properties",
                     "web/src/main/resources/io/understudy/web/text/texts_%s.properties");
 
     /** By language: words that were once there beside the one after the arrow. */

@@ -39,7 +39,16 @@ class SignpostsTest {
     }
 
     private static boolean isThere(String name) {
-        String module = name.split("\\.", 2)[0];
+        String root = name.split("\\.", 2)[0];
+        String module =
+                switch (root) {
+                    case "ejb", "batch", "web" -> root;
+                    case "aaa" -> "services/radius";
+                    case "part" -> "services/common";
+                    case "devices", "licences", "presence" -> "services/" + root;
+                    case "cli" -> "tools/cli";
+                    default -> "ha/" + root;
+                };
         Path place = Path.of("..", module, "src/main/java/io/understudy", name.replace('.', '/'));
         return Files.isDirectory(place) || Files.exists(Path.of(place + ".java"));
     }

@@ -1,0 +1,140 @@
+package io.understudy.testsupport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The verdict of {@code bin/verify}, with a stand-in for Maven that plays back test results. */
+class VerifyScriptTest {
+
+    /** The n-th test run reports the records in the file {@code run-n}, or fails without it. */
+    private static final String MAVEN =
+            """
+            #!/bin/sh
+            for word; do case $word in -Dunderstudy.results=*) results=${word#*=} ;; esac; done
+            case $* in
+                *groups=simulator*) printf 'passed\\ta.SimulationTest\\tx\\t\\n' >>"$results" ;;
+                *understudy.results*)
+                    echo "$*" >>calls
+                    cat "run-$(grep -c . calls)" >>"$results"
+                    ;;
+            esac
+            """;
+
+    @TempDir private Path root;
+    private String output;
+
+    @BeforeEach
+    void copyScripts() throws IOException {
+        for (String file :
+                List.of("bin/verify", "tests/support/report.awk", "tests/support/areas.txt")) {
+            Files.createDirectories(root.resolve(file).getParent());
+            Files.copy(Path.of("../..", file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        assertTrue(Files.writeString(root.resolve("bin/mvn"), MAVEN).toFile().setExecutable(true));
+    }
+
+    @Test
+    void aTimeoutIsRetriedOnceAndReportedAsFlaky() throws Exception {
+        results(1, "passed a.OneTest", "passed a.TwoIT", "timeout a.TwoIT");
+        results(2, "passed a.TwoIT", "passed a.TwoIT");
+
+        assertEquals(0, verify(), output);
+
+        assertTrue(output.matches("(?s).*FLAKY.*timeout: a.TwoIT.*"), output);
+        assertTrue(output.contains("Tests: 4 passed, 0 failed, 0 skipped"), output);
+        assertTrue(calls().get(1).contains("-Dtest=none -Dit.test=a.TwoIT "), calls()::toString);
+    }
+
+    @Test
+    void aSecondTimeoutFails() throws Exception {
+        results(1, "timeout a.TwoIT");
+        results(2, "timeout a.TwoIT");
+
+        assertEquals(1, verify(), output);
+        assertEquals(2, calls().size());
+    }
+
+    @Test
+    void aClassWithAnotherFailureIsNotRetried() throws Exception {
+        results(1, "timeout a.TwoIT", "failed a.TwoIT");
+
+        assertEquals(1, verify(), output);
+        assertEquals(1, calls().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failed", "skipped"})
+    void failedRepeatsOnlyTheClassThatDidNotPass(String status) throws Exception {
+        results(1, "passed a.OneTest", status + " a.TwoTest");
+        results(2, "passed a.TwoTest");
+
+        assertEquals(1, verify(), output);
+        assertEquals(0, verify("--failed"), output);
+
+        assertTrue(calls().get(1).contains("-Dtest=a.TwoTest -Dit.test=none"), calls()::toString);
+        assertEquals(2, verify("--failed"), output);
+    }
+
+    @Test
+    void failedRepeatsEverythingAfterABrokenBuild() throws Exception {
+        results(2, "passed a.OneTest");
+
+        assertEquals(1, verify("--quick"), output);
+        assertEquals(0, verify("--failed"), output);
+
+        assertEquals(calls().get(0), calls().get(1));
+    }
+
+    @Test
+    void aRunWithoutTestsFails() throws Exception {
+        results(1);
+
+        assertEquals(1, verify(), output);
+    }
+
+    @Test
+    void anUnknownAreaIsRefusedWithTheKnownOnes() throws Exception {
+        assertEquals(2, verify("--area", "radios"), output);
+
+        assertTrue(output.contains("aaa, devices"), output);
+        assertFalse(Files.exists(root.resolve("calls")));
+    }
+
+    private void results(int run, String... records) throws IOException {
+        Files.write(
+                root.resolve("run-" + run),
+                List.of(records).stream().map(one -> one.replace(' ', '\t') + "\tx\t").toList());
+    }
+
+    private List<String> calls() {
+        try {
+            return Files.readAllLines(root.resolve("calls"));
+        } catch (IOException e) {
+            throw new AssertionError("Maven was not called: " + output, e);
+        }
+    }
+
+    private int verify(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(root.resolve("bin/verify").toString()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().merge("PATH", root + "/bin:", (path, first) -> first + path);
+        Process script = builder.start();
+        output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return script.waitFor();
+    }
+}
