@@ -72,6 +72,12 @@
 
     <errorprone.version>2.42.0</errorprone.version>
     <junit.version>5.14.4</junit.version>
+    <awaitility.version>4.3.0</awaitility.version>
+    <!-- For tests of beans outside the app server: the releases that Payara 6 carries. -->
+    <weld.version>5.1.6.Final</weld.version>
+    <eclipselink.version>4.0.7</eclipselink.version>
+    <hibernate-validator.version>8.0.1.Final</hibernate-validator.version>
+    <expressly.version>5.0.0</expressly.version>
     <archunit.version>1.4.2</archunit.version>
     <arquillian.version>1.10.1.Final</arquillian.version>
     <arquillian.payara.version>3.1</arquillian.payara.version>
@@ -320,6 +326,30 @@
         <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
+      <dependency>
+        <groupId>org.jboss.weld.se</groupId>
+        <artifactId>weld-se-core</artifactId>
+        <version>${weld.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.persistence</groupId>
+        <artifactId>org.eclipse.persistence.jpa</artifactId>
+        <version>${eclipselink.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.hibernate.validator</groupId>
+        <artifactId>hibernate-validator-cdi</artifactId>
+        <version>${hibernate-validator.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.expressly</groupId>
+        <artifactId>expressly</artifactId>
+        <version>${expressly.version}</version>
+        <scope>test</scope>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -327,6 +357,12 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -42,7 +42,8 @@ class VerifyScriptTest {
         for (String file :
                 List.of("bin/verify", "tests/support/report.awk", "tests/support/areas.txt")) {
             Files.createDirectories(root.resolve(file).getParent());
-            Files.copy(Path.of("../..", file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(
+                    Path.of("../..", file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
         assertTrue(Files.writeString(root.resolve("bin/mvn"), MAVEN).toFile().setExecutable(true));
     }

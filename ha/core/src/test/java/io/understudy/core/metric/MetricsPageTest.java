@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The table of docs/reference/metrics.md is that of the code. To write it anew: {@code mvn -pl ha/core
- * test -Dtest=MetricsPageTest -DargLine=-Dunderstudy.rewrite=true}.
+ * The table of docs/reference/metrics.md is that of the code. To write it anew: {@code mvn -pl
+ * ha/core test -Dtest=MetricsPageTest -DargLine=-Dunderstudy.rewrite=true}.
  */
 class MetricsPageTest {
 

@@ -36,7 +36,7 @@ class PhraseTest {
     /** Parts name the texts of their refusals, and the console tells them. */
     private static final Pattern SAID =
             Pattern.compile(
-                    "(?:Phrase\\s*\\.of\\(|new PartRefusal\\(\\s*(?:PartRefusal\\.)?Kind\\.\\w+,"
+                    "(?:Phrase\\s*\\.of\\(|new ServiceException\\(\\s*(?:ServiceException\\.)?Kind\\.\\w+,"
                             + "|new SheetException\\()\\s*\"([^\"]+)\"");
 
     private static final Pattern QUOTED = Pattern.compile("\"([A-Za-z0-9.-]+)\"");

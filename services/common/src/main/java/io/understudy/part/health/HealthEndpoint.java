@@ -1,6 +1,6 @@
 package io.understudy.part.health;
 
-import io.understudy.part.rest.PartServer;
+import io.understudy.part.control.ControlServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ public final class HealthEndpoint implements Closeable {
     /** The environment variable in which the node names the file for the port and access key. */
     public static final String FILE_VARIABLE = "UNDERSTUDY_HEALTH_FILE";
 
-    private final PartServer server;
+    private final ControlServer server;
     private volatile Optional<MonitoredService> service = Optional.empty();
 
     /** The response body. {@code keyFingerprint} is empty without a key. */
@@ -24,7 +24,7 @@ public final class HealthEndpoint implements Closeable {
     /** Starts to listen, and writes the port to {@code file}. */
     public HealthEndpoint(Path file) throws IOException {
         server =
-                new PartServer(
+                new ControlServer(
                         file,
                         "health",
                         (method, path) ->

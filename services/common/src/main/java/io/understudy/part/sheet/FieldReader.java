@@ -1,6 +1,6 @@
 package io.understudy.part.sheet;
 
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.SheetFault;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -33,8 +33,8 @@ public class FieldReader {
     }
 
     /** Returns the refusal of a form in which something is wrong. */
-    public PartRefusal refusal() {
-        return PartRefusal.of(faults, FieldFault.of(faults.get(0)).words());
+    public ServiceException refusal() {
+        return ServiceException.of(faults, FieldFault.of(faults.get(0)).words());
     }
 
     /** Adds a fault; a long value is shown by its beginning. */

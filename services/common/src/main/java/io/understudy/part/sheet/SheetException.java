@@ -1,6 +1,6 @@
 package io.understudy.part.sheet;
 
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import java.util.Arrays;
 
 /** A file is no table that can be read; the text says what to do. */
@@ -8,7 +8,7 @@ public final class SheetException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient PartRefusal refusal;
+    private final transient ServiceException refusal;
 
     /**
      * @param key of the text among the phrases of the console
@@ -16,11 +16,11 @@ public final class SheetException extends Exception {
      */
     SheetException(String key, Object... values) {
         super(key + " " + Arrays.asList(values));
-        this.refusal = new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, key, values);
+        this.refusal = new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, key, values);
     }
 
     /** Returns what people are told. */
-    PartRefusal refusal() {
+    ServiceException refusal() {
         return refusal;
     }
 }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.understudy.part.rest.Inquiry;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ControlRequest;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.ManyRows;
 import io.understudy.part.view.PastImport;
@@ -90,7 +90,7 @@ public final class SheetImport {
         }
 
         /** Returns what the console asks for. */
-        public static Request of(Inquiry inquiry) {
+        public static Request of(ControlRequest inquiry) {
             return new Request(
                     inquiry.body(),
                     inquiry.text("kind"),
@@ -102,11 +102,11 @@ public final class SheetImport {
         }
     }
 
-    private RowStore<?> store(String kind) throws PartRefusal {
+    private RowStore<?> store(String kind) throws ServiceException {
         RowStore<?> store = stores.get(kind);
         if (store == null) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST,
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
                     "sheet-kind",
                     kind,
                     String.join(", ", new TreeSet<>(stores.keySet())));
@@ -115,12 +115,12 @@ public final class SheetImport {
     }
 
     /** Says what a file would change; changes it if somebody brings it and no row is at fault. */
-    public SheetReport bring(Request request) throws SQLException, PartRefusal {
+    public SheetReport bring(Request request) throws SQLException, ServiceException {
         return bring(request, store(request.kind()));
     }
 
     private <R> SheetReport bring(Request request, RowStore<R> store)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         NamedSheet sheet;
         try {
             sheet = readSheet(request, store);
@@ -343,15 +343,15 @@ public final class SheetImport {
     }
 
     /** Puts back what an import replaced, but for what somebody has changed since. */
-    public PastImport undo(long id) throws SQLException, PartRefusal {
+    public PastImport undo(long id) throws SQLException, ServiceException {
         PastImport one =
                 past().stream()
                         .filter(p -> p.id() == id && p.undone() == null)
                         .findFirst()
                         .orElseThrow(
                                 () ->
-                                        new PartRefusal(
-                                                PartRefusal.Kind.NOT_FOUND,
+                                        new ServiceException(
+                                                ServiceException.Kind.NOT_FOUND,
                                                 "sheet-import-unknown",
                                                 id));
         RowStore<?> store = store(one.kind());

@@ -2,7 +2,7 @@ package io.understudy.devices.inventory;
 
 import io.understudy.devices.store.SealedSettings;
 import io.understudy.devices.view.DeviceGroup;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
 import io.understudy.part.store.Connections;
@@ -72,7 +72,7 @@ public final class DeviceGroups {
 
     /** Says what a group is to be; makes it if it is not there. */
     public List<DeviceGroup> change(String name, DeviceGroup wanted)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         FieldReader reader = new FieldReader(0);
         String checked = reader.text("name", name);
         if (checked == null) {
@@ -125,7 +125,7 @@ public final class DeviceGroups {
     }
 
     /** Removes a group that has no devices. */
-    public List<DeviceGroup> remove(String name) throws SQLException, PartRefusal {
+    public List<DeviceGroup> remove(String name) throws SQLException, ServiceException {
         boolean gone =
                 connections.change(
                         connection -> {
@@ -140,7 +140,7 @@ public final class DeviceGroups {
                             }
                         });
         if (!gone) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "devices-group-used", name);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "devices-group-used", name);
         }
         return list();
     }

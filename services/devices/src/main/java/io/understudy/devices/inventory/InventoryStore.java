@@ -11,7 +11,7 @@ import io.understudy.devices.view.InventoryDevice;
 import io.understudy.devices.view.InventoryDevices;
 import io.understudy.devices.view.InventoryEntry;
 import io.understudy.devices.view.KeySettings;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
 import io.understudy.part.sheet.RowStore;
@@ -109,7 +109,7 @@ public final class InventoryStore implements RowStore<InventoryRow> {
     }
 
     /** Returns one device. */
-    public InventoryDevice find(long id) throws SQLException, PartRefusal {
+    public InventoryDevice find(long id) throws SQLException, ServiceException {
         return connections.read(connection -> one(connection, id)).orElseThrow(() -> unknown(id));
     }
 
@@ -231,9 +231,10 @@ public final class InventoryStore implements RowStore<InventoryRow> {
      *
      * @param id 0 for a new one
      */
-    public InventoryDevice save(long id, InventoryEntry entry) throws SQLException, PartRefusal {
+    public InventoryDevice save(long id, InventoryEntry entry)
+            throws SQLException, ServiceException {
         FieldReader reader = new FieldReader(0);
-        List<PartRefusal> refusal = new ArrayList<>();
+        List<ServiceException> refusal = new ArrayList<>();
         Optional<InventoryDevice> saved =
                 connections.change(
                         connection -> {
@@ -272,12 +273,12 @@ public final class InventoryStore implements RowStore<InventoryRow> {
                         .anyMatch(row -> row.id() != next.id());
     }
 
-    private static PartRefusal taken(String address) {
-        return new PartRefusal(PartRefusal.Kind.NAME_TAKEN, "aaa-device-taken", address);
+    private static ServiceException taken(String address) {
+        return new ServiceException(ServiceException.Kind.NAME_TAKEN, "aaa-device-taken", address);
     }
 
-    private static PartRefusal unknown(long id) {
-        return new PartRefusal(PartRefusal.Kind.NOT_FOUND, "aaa-device-unknown", id);
+    private static ServiceException unknown(long id) {
+        return new ServiceException(ServiceException.Kind.NOT_FOUND, "aaa-device-unknown", id);
     }
 
     /**
@@ -299,7 +300,7 @@ public final class InventoryStore implements RowStore<InventoryRow> {
     }
 
     /** Removes a device from the inventory; nothing is changed on it. */
-    public InventoryDevice remove(long id) throws SQLException, PartRefusal {
+    public InventoryDevice remove(long id) throws SQLException, ServiceException {
         return connections
                 .change(
                         connection -> {

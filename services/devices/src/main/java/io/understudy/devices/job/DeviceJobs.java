@@ -10,7 +10,7 @@ import io.understudy.devices.view.DeviceJobDevices;
 import io.understudy.devices.view.DeviceJobOrder;
 import io.understudy.devices.view.DeviceTrouble;
 import io.understudy.devices.view.JobDevice;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -95,7 +95,7 @@ public final class DeviceJobs {
     }
 
     /** Returns a job with its devices. */
-    public DeviceJobDevices find(long id) throws SQLException, PartRefusal {
+    public DeviceJobDevices find(long id) throws SQLException, ServiceException {
         DeviceJobDevices found =
                 connections.read(
                         connection ->
@@ -106,8 +106,9 @@ public final class DeviceJobs {
         return found;
     }
 
-    private static PartRefusal unknown(long id) {
-        return new PartRefusal(PartRefusal.Kind.NOT_FOUND, "devices-job-unknown", id, KEPT);
+    private static ServiceException unknown(long id) {
+        return new ServiceException(
+                ServiceException.Kind.NOT_FOUND, "devices-job-unknown", id, KEPT);
     }
 
     private static List<JobDevice> devices(Connection connection, long job) throws SQLException {
@@ -146,7 +147,7 @@ public final class DeviceJobs {
     }
 
     /** Orders a job; it begins within a second. */
-    public DeviceJob order(DeviceJobOrder order, String who) throws SQLException, PartRefusal {
+    public DeviceJob order(DeviceJobOrder order, String who) throws SQLException, ServiceException {
         String group = order.group() == null ? "" : order.group().strip();
         Collection<Long> devices =
                 order.devices() == null ? List.of() : new HashSet<>(order.devices());
@@ -173,7 +174,8 @@ public final class DeviceJobs {
                             return job(connection, id);
                         });
         if (made == null) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "devices-nothing-to-do");
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "devices-nothing-to-do");
         }
         return made;
     }
@@ -308,7 +310,7 @@ public final class DeviceJobs {
     }
 
     /** Stops a job: devices in work are finished, the others left as they are. */
-    public DeviceJob stop(long id) throws SQLException, PartRefusal {
+    public DeviceJob stop(long id) throws SQLException, ServiceException {
         DeviceJob stopped =
                 connections.change(
                         connection -> {
@@ -321,7 +323,7 @@ public final class DeviceJobs {
                             }
                         });
         if (stopped == null) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "devices-job-over", id);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "devices-job-over", id);
         }
         return stopped;
     }

@@ -7,7 +7,7 @@ import io.understudy.devices.push.DeviceAccess;
 import io.understudy.devices.push.DeviceFinder;
 import io.understudy.devices.push.FoundDevice;
 import io.understudy.devices.view.DeviceAnswer;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,14 +38,14 @@ public final class DeviceQuestion {
         this.finder = finder;
     }
 
-    DeviceAnswer ask(long id) throws SQLException, PartRefusal {
+    DeviceAnswer ask(long id) throws SQLException, ServiceException {
         Target target =
                 connections.read(c -> targets.of(c, List.of(id))).stream()
                         .findFirst()
                         .orElseThrow(
                                 () ->
-                                        new PartRefusal(
-                                                PartRefusal.Kind.NOT_FOUND,
+                                        new ServiceException(
+                                                ServiceException.Kind.NOT_FOUND,
                                                 "aaa-device-unknown",
                                                 id));
         if (target.access().isEmpty()) {
@@ -60,7 +60,7 @@ public final class DeviceQuestion {
         return new DeviceAnswer(inventory.find(id), null);
     }
 
-    private FoundDevice found(DeviceAccess access) throws PartRefusal {
+    private FoundDevice found(DeviceAccess access) throws ServiceException {
         try {
             return finder.find(
                             new DeviceAccess(
@@ -72,8 +72,8 @@ public final class DeviceQuestion {
                                     PATIENCE.dividedBy(2)))
                     .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.PART_SILENT,
+            throw new ServiceException(
+                    ServiceException.Kind.PART_SILENT,
                     "devices-slow",
                     access.name(),
                     PATIENCE.toSeconds());
@@ -81,7 +81,7 @@ public final class DeviceQuestion {
             throw new IllegalStateException("a device could not be asked", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new PartRefusal(PartRefusal.Kind.PART_SILENT, "part-silent", "devices");
+            throw new ServiceException(ServiceException.Kind.PART_SILENT, "part-silent", "devices");
         }
     }
 }

@@ -10,7 +10,7 @@ import io.understudy.devices.view.DeviceJobOrder;
 import io.understudy.devices.view.InventoryDevice;
 import io.understudy.devices.view.InventoryEntry;
 import io.understudy.devices.view.KnownKind;
-import io.understudy.part.rest.PartRoutes;
+import io.understudy.part.control.ControlRoutes;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.sheet.SheetWriter;
 import java.sql.SQLException;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The questions of the console, by method and first word of the path. */
-public final class DeviceRoutes implements PartRoutes {
+public final class DeviceRoutes implements ControlRoutes {
 
     private static final int MOST_EXPORTED = 100_000;
 

@@ -17,9 +17,9 @@ import io.understudy.devices.store.DeviceTables;
 import io.understudy.devices.store.SealedSettings;
 import io.understudy.devices.template.DeviceTemplates;
 import io.understudy.devices.visit.DeviceVisits;
+import io.understudy.part.control.ControlServer;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
-import io.understudy.part.rest.PartServer;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.store.Connections;
@@ -112,7 +112,7 @@ public final class DeviceService implements MonitoredService {
         if (settings.stateFile().isPresent()) {
             // Beside what the node tells stands what it is told.
             open.push(
-                    new PartServer(
+                    new ControlServer(
                             settings.stateFile().get().resolveSibling(PART),
                             "device-console",
                             new DeviceRoutes(

@@ -24,7 +24,7 @@ import io.understudy.devices.view.InventoryEntry;
 import io.understudy.devices.view.KeySettings;
 import io.understudy.devices.view.LoginSettings;
 import io.understudy.devices.view.TrapSettings;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.store.Connections;
 import io.understudy.part.view.SheetFault;
@@ -152,22 +152,24 @@ class InventoryTest {
         for (LoginSettings wrong :
                 List.of(logins("a;b", "10.77.0.1"), logins("ok", "10.77.0.1\nreload"))) {
             assertThrows(
-                    PartRefusal.class,
+                    ServiceException.class,
                     () -> groups.change("office", new DeviceGroup("", "", 0, SHELL, null, wrong)));
         }
         assertThrows(
-                PartRefusal.class,
+                ServiceException.class,
                 () -> groups.change(" ", new DeviceGroup("", "", 0, SHELL, null, null)));
         TrapSettings traps = new TrapSettings(List.of("10.77.0.1"), null, "V9", "public");
-        PartRefusal refused =
+        ServiceException refused =
                 assertThrows(
-                        PartRefusal.class,
+                        ServiceException.class,
                         () -> groups.change("x", new DeviceGroup("", "", 0, null, traps, null)));
         assertEquals("NOT_OFFERED", refused.faults().get(0).code());
         assertEquals(List.of("10.77.0.1"), groups.list().get(0).logins().servers());
         assertThrows(
-                PartRefusal.class, () -> inventory.save(0, entry("10.80.1.1;x", "office", null)));
-        assertThrows(PartRefusal.class, () -> inventory.save(0, entry("10.80.1.1", "none", null)));
+                ServiceException.class,
+                () -> inventory.save(0, entry("10.80.1.1;x", "office", null)));
+        assertThrows(
+                ServiceException.class, () -> inventory.save(0, entry("10.80.1.1", "none", null)));
         assertEquals(0, inventory.list("", "", "", "", 5).total());
     }
 

@@ -18,7 +18,7 @@ import io.understudy.devices.view.InventoryEntry;
 import io.understudy.devices.view.JobDevice;
 import io.understudy.devices.view.KeySettings;
 import io.understudy.devices.view.LoginSettings;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import java.time.Clock;
 import java.time.LocalTime;
@@ -165,7 +165,7 @@ class DeviceJobsTest {
         assertTrue(
                 devices.undone.contains(MemoryDevices.OBSERVED + BOTH.get(0)),
                 "the undo gets what the push observed");
-        assertThrows(PartRefusal.class, () -> order("UNDO", push.id()), "once is enough");
+        assertThrows(ServiceException.class, () -> order("UNDO", push.id()), "once is enough");
         assertEquals(
                 "29",
                 postgres.query(

@@ -6,7 +6,7 @@ import io.understudy.licences.view.AccountGrant;
 import io.understudy.licences.view.LicenceAccount;
 import io.understudy.licences.view.LicenceAccounts;
 import io.understudy.licences.view.ProductStanding;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.store.BoundSql;
 import java.sql.Connection;
@@ -81,7 +81,7 @@ public final class AccountBook {
 
     /** Returns one that somebody may see. */
     public LicenceAccount find(Connection connection, AccountVisitor who, long id)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         who.require(connection, id, AccountRole.VIEWER);
         return read(connection, who, " AND a.id = ?", id).get(0);
     }
@@ -118,7 +118,8 @@ public final class AccountBook {
     }
 
     /** Makes one; returns its number. */
-    public long make(Connection connection, AccountEntry entry) throws SQLException, PartRefusal {
+    public long make(Connection connection, AccountEntry entry)
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String name = fields.needed("name", entry.name());
         String note = fields.remark("note", entry.note());
@@ -133,8 +134,8 @@ public final class AccountBook {
         }
         fields.check();
         if (count(connection, site) >= MOST) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST, "licences-accounts-many", MOST);
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-accounts-many", MOST);
         }
         long id =
                 BoundSql.number(
@@ -145,7 +146,8 @@ public final class AccountBook {
                         name,
                         note);
         if (id == 0) {
-            throw new PartRefusal(PartRefusal.Kind.NAME_TAKEN, "licences-account-taken", name);
+            throw new ServiceException(
+                    ServiceException.Kind.NAME_TAKEN, "licences-account-taken", name);
         }
         return id;
     }
@@ -160,7 +162,7 @@ public final class AccountBook {
 
     /** Changes an account's note, closes it or opens it again. */
     public void change(Connection connection, long id, AccountEntry entry)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String note = fields.remark("note", entry.note());
         fields.check();
@@ -175,7 +177,7 @@ public final class AccountBook {
     }
 
     /** A site's account is the site's to change: its next request would undo what is done here. */
-    static void requireOwn(Connection connection, long id) throws SQLException, PartRefusal {
+    static void requireOwn(Connection connection, long id) throws SQLException, ServiceException {
         Optional<String> site =
                 BoundSql.first(
                         connection,
@@ -183,8 +185,10 @@ public final class AccountBook {
                         row -> row.getString(1),
                         id);
         if (site.isPresent()) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST, "licences-account-of-site", site.get());
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
+                    "licences-account-of-site",
+                    site.get());
         }
     }
 
@@ -217,7 +221,7 @@ public final class AccountBook {
      * @param holder their permanent ID; empty: the role is bound when they first use it
      */
     public void name(Connection connection, long id, String person, String holder, String role)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String name = fields.needed("person", person);
         String wanted = role.toUpperCase(Locale.ROOT);

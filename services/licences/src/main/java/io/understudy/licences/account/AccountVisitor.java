@@ -1,6 +1,6 @@
 package io.understudy.licences.account;
 
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -50,7 +50,7 @@ public record AccountVisitor(String name, String id, Instant created, boolean ev
      * Returns if they have at least a role in an account; one that they may not see is not there.
      */
     public void require(Connection connection, long account, AccountRole least)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         Optional<AccountRole> role =
                 BoundSql.first(
                         connection,
@@ -65,11 +65,11 @@ public record AccountVisitor(String name, String id, Instant created, boolean ev
                         account,
                         everywhere);
         if (role.isEmpty()) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "part-no-number", account);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "part-no-number", account);
         }
         if (role.get().compareTo(least) < 0) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.FORBIDDEN,
+            throw new ServiceException(
+                    ServiceException.Kind.FORBIDDEN,
                     "licences-role",
                     name,
                     least.name().toLowerCase(Locale.ROOT));

@@ -2,7 +2,7 @@ package io.understudy.licences.account;
 
 import io.understudy.licences.store.LicenceFields;
 import io.understudy.licences.view.Entitlement;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
@@ -84,7 +84,7 @@ public final class EntitlementBook {
     }
 
     /** Returns one as it is kept, if nothing is wrong with it. */
-    public static Entitlement checked(Entitlement given, boolean central) throws PartRefusal {
+    public static Entitlement checked(Entitlement given, boolean central) throws ServiceException {
         LicenceFields fields = new LicenceFields(0);
         Entitlement read = read(fields, cells(given), central);
         fields.check();
@@ -93,12 +93,12 @@ public final class EntitlementBook {
 
     /** Enters one of an account, or changes it. */
     public static void enter(Connection connection, long account, Entitlement given)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         Entitlement one = checked(given, false);
         Owned there = named(connection, List.of(one.name())).get(one.name());
         if (there != null && there.account() != account) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.NAME_TAKEN, "licences-entitlement-taken", one.name());
+            throw new ServiceException(
+                    ServiceException.Kind.NAME_TAKEN, "licences-entitlement-taken", one.name());
         }
         write(connection, List.of(new Owned(account, one)));
     }
@@ -131,13 +131,14 @@ public final class EntitlementBook {
 
     /** Takes one of an account away; what the centre has issued only the centre takes. */
     public static void withdraw(Connection connection, long account, String name)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         Owned there = named(connection, List.of(name)).get(name);
         if (there == null || there.account() != account) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "part-no-number", name);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "part-no-number", name);
         }
         if (there.entitlement().central()) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "licences-centre-issues");
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-centre-issues");
         }
         remove(connection, List.of(name));
     }

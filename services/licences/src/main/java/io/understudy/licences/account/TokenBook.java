@@ -4,7 +4,7 @@ import io.understudy.licences.store.LicenceFields;
 import io.understudy.licences.store.RandomWords;
 import io.understudy.licences.view.RegistrationToken;
 import io.understudy.licences.view.RegistrationTokenOrder;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.store.BoundSql;
 import java.security.SecureRandom;
@@ -41,7 +41,7 @@ public final class TokenBook {
     /** Makes one; only this answer has its text. */
     public RegistrationToken make(
             Connection connection, long account, RegistrationTokenOrder order, String maker)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String product = fields.optional("product", order.product());
         String note = fields.remark("note", order.note());
@@ -81,14 +81,14 @@ public final class TokenBook {
 
     /** Lets no further product register with a token; those that have stay. */
     public void revoke(Connection connection, long account, long id)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         if (BoundSql.change(
                         connection,
                         "UPDATE understudy_licence_token SET revoked = true WHERE account = ? AND id = ?",
                         account,
                         id)
                 == 0) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "part-no-number", id);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "part-no-number", id);
         }
     }
 

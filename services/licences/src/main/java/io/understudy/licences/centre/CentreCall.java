@@ -3,7 +3,7 @@ package io.understudy.licences.centre;
 import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.file.SignedFile;
 import io.understudy.licences.file.SignedKind;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import java.io.IOException;
 import java.net.URI;
@@ -42,7 +42,7 @@ public final class CentreCall {
     }
 
     /** Synchronises; why the centre gave no answer is kept, for the console to show. */
-    public synchronized void now() throws SQLException, PartRefusal {
+    public synchronized void now() throws SQLException, ServiceException {
         CentreLink.Joined centre = connections.read(link::joined);
         String trouble = "";
         try {
@@ -60,7 +60,7 @@ public final class CentreCall {
                                     + Objects.requireNonNullElse(e.getMessage(), "no connection");
                 }
             }
-        } catch (PartRefusal e) {
+        } catch (ServiceException e) {
             trouble = e.getMessage();
         }
         String why =
@@ -71,7 +71,8 @@ public final class CentreCall {
                     link.troubled(c, why);
                     return null;
                 });
-        throw new PartRefusal(PartRefusal.Kind.PART_SILENT, "licences-centre-silent", why);
+        throw new ServiceException(
+                ServiceException.Kind.PART_SILENT, "licences-centre-silent", why);
     }
 
     private byte[] send(CentreLink.Joined centre, String url, String request)

@@ -15,7 +15,7 @@ import io.understudy.licences.view.BroughtFile;
 import io.understudy.licences.view.CentreState;
 import io.understudy.licences.view.Entitlement;
 import io.understudy.licences.view.LicenceFile;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
 import java.sql.Connection;
@@ -108,24 +108,28 @@ public final class CentreLink {
     }
 
     /** Returns if there is no centre above, whose business entitlements and licences would be. */
-    public void requireIssuer(Connection connection) throws SQLException, PartRefusal {
+    public void requireIssuer(Connection connection) throws SQLException, ServiceException {
         if (JOINED.read(connection).isPresent()) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "licences-centre-issues");
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-centre-issues");
         }
     }
 
-    Joined joined(Connection connection) throws SQLException, PartRefusal {
+    Joined joined(Connection connection) throws SQLException, ServiceException {
         return JOINED.read(connection)
                 .orElseThrow(
-                        () -> new PartRefusal(PartRefusal.Kind.NOT_FOUND, "licences-centre-none"));
+                        () ->
+                                new ServiceException(
+                                        ServiceException.Kind.NOT_FOUND, "licences-centre-none"));
     }
 
     /** Takes an invitation. Another centre than the present one is refused: leave that first. */
     public BroughtFile join(Connection connection, SignedFile file)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         SiteInvitation invitation = file.content(SiteInvitation.class);
         if (file.signer().equals(keys.fingerprint(connection))) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "licences-invitation-own");
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-invitation-own");
         }
         Optional<Joined> present = JOINED.read(connection);
         if (present.isPresent()) {
@@ -150,7 +154,7 @@ public final class CentreLink {
         return new BroughtFile(file.kind().name(), invitation.url(), file.signer(), 0, 0, null);
     }
 
-    private static String checked(String url) throws PartRefusal {
+    private static String checked(String url) throws ServiceException {
         if (!url.matches("https://([a-z0-9.-]+|\\[[0-9a-f:]+]):\\d{1,5}")) {
             throw SignedFile.damaged();
         }
@@ -158,7 +162,7 @@ public final class CentreLink {
     }
 
     /** Leaves the centre; its entitlements stay, as this licence server's own. */
-    public void leave(Connection connection) throws SQLException, PartRefusal {
+    public void leave(Connection connection) throws SQLException, ServiceException {
         joined(connection);
         JOINED.remove(connection);
         BoundSql.change(connection, "UPDATE understudy_licence_entitlement SET central = false");
@@ -188,7 +192,7 @@ public final class CentreLink {
     }
 
     /** Makes the next request. */
-    public LicenceFile request(Connection connection) throws SQLException, PartRefusal {
+    public LicenceFile request(Connection connection) throws SQLException, ServiceException {
         Joined centre = joined(connection);
         Progress before = PROGRESS.require(connection);
         long number = before.number() + 1;
@@ -233,7 +237,7 @@ public final class CentreLink {
      * @param from the address that has just given it; empty for a file, which may be old
      */
     public BroughtFile take(Connection connection, SignedFile file, Optional<String> from)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         Optional<Joined> joined = JOINED.read(connection);
         file.requireSigner(joined.map(Joined::fingerprint).stream().toList());
         Joined centre = joined.orElseThrow();
@@ -248,7 +252,8 @@ public final class CentreLink {
                                 names,
                                 issued)
                         > 0) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "licences-file-old", issued);
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-file-old", issued);
         }
         entitle(connection, answer, names, issued);
         if (file.kind() == SignedKind.ANSWER) {
@@ -280,7 +285,7 @@ public final class CentreLink {
 
     private static void entitle(
             Connection connection, CentreAnswer answer, List<String> names, Instant issued)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         ManyRows.execute(
                 connection,
                 "INSERT INTO understudy_licence_account (name, note, told) SELECT a, b, 0 FROM unnest(?, ?) t (a, b) ON CONFLICT DO NOTHING",

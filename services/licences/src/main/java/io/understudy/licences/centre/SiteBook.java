@@ -14,7 +14,7 @@ import io.understudy.licences.view.BroughtFile;
 import io.understudy.licences.view.Entitlement;
 import io.understudy.licences.view.LicenceFile;
 import io.understudy.licences.view.ListedSite;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
 import java.security.SecureRandom;
@@ -71,7 +71,7 @@ public final class SiteBook {
      * Invites a site. One that is there keeps its accounts, and is refused until it has this file.
      */
     public LicenceFile invite(Connection connection, String typed)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String site = fields.needed("site", typed);
         fields.check();
@@ -93,19 +93,19 @@ public final class SiteBook {
     }
 
     /** Removes a site with what it has told; its entitlements have to go first. */
-    public void remove(Connection connection, long id) throws SQLException, PartRefusal {
+    public void remove(Connection connection, long id) throws SQLException, ServiceException {
         long left =
                 BoundSql.number(
                         connection,
                         "SELECT count(*) FROM understudy_licence_entitlement JOIN understudy_licence_account a ON a.id = account WHERE site = ?",
                         id);
         if (left > 0) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST, "licences-site-entitled", left);
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-site-entitled", left);
         }
         if (BoundSql.change(connection, "DELETE FROM understudy_licence_site WHERE id = ?", id)
                 == 0) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "part-no-number", id);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "part-no-number", id);
         }
     }
 
@@ -124,7 +124,7 @@ public final class SiteBook {
      * @param called the name by which the site has called; empty for a file
      */
     public BroughtFile answer(Connection connection, SignedFile file, String called)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         SiteRequest request = file.content(SiteRequest.class);
         SignedFile.requireRecipient(request.recipient(), keys.fingerprint(connection));
         Optional<Site> invited =
@@ -234,7 +234,7 @@ public final class SiteBook {
 
     /** Returns the entitlements of one account of a site, as a file. */
     public LicenceFile entitlements(Connection connection, long account)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         String recipient =
                 BoundSql.first(
                                 connection,
@@ -244,8 +244,8 @@ public final class SiteBook {
                                 account)
                         .orElseThrow(
                                 () ->
-                                        new PartRefusal(
-                                                PartRefusal.Kind.MALFORMED_REQUEST,
+                                        new ServiceException(
+                                                ServiceException.Kind.MALFORMED_REQUEST,
                                                 "licences-site-unheard"));
         List<CentreAnswer.Entitled> one = entitled(connection, "id", account);
         return SignedFile.write(

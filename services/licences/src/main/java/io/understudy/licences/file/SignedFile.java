@@ -15,7 +15,7 @@ import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.ECKey;
 import io.understudy.licences.view.LicenceFile;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
@@ -52,7 +52,7 @@ public record SignedFile(SignedKind kind, String signer, String json) {
      * @param about becomes a part of the file's name
      */
     public static LicenceFile write(SignedKind kind, String about, Object content, ECKey key)
-            throws PartRefusal {
+            throws ServiceException {
         JWSObject signed =
                 new JWSObject(
                         new JWSHeader.Builder(JWSAlgorithm.ES256)
@@ -77,7 +77,7 @@ public record SignedFile(SignedKind kind, String signer, String json) {
                         + DASHES
                         + "\n";
         if (text.length() > LARGEST) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "part-file-large");
+            throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "part-file-large");
         }
         return new LicenceFile(
                 about.replaceAll("[^\\p{L}\\p{N}]+", "-") + "." + kind.word() + ".txt", text);
@@ -88,13 +88,14 @@ public record SignedFile(SignedKind kind, String signer, String json) {
      *
      * @param wanted the kinds that mean something here
      */
-    public static SignedFile read(byte[] file, SignedKind... wanted) throws PartRefusal {
+    public static SignedFile read(byte[] file, SignedKind... wanted) throws ServiceException {
         String text =
                 TextEncoding.unicodeText(file)
                         .orElseGet(() -> new String(file, StandardCharsets.ISO_8859_1));
         int begins = text.indexOf(BEGIN);
         if (begins < 0) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "licences-file-none");
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-file-none");
         }
         int from = text.indexOf(DASHES, begins + BEGIN.length()) + DASHES.length();
         int to = text.indexOf(END, begins);
@@ -108,8 +109,8 @@ public record SignedFile(SignedKind kind, String signer, String json) {
                                                         .replaceAll("[\\s\\p{Z}>]", "")))
                         .orElseThrow(SignedFile::damaged);
         if (!List.of(wanted).contains(read.kind())) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST,
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
                     "licences-file-kind",
                     read.kind(),
                     Stream.of(wanted).map(SignedKind::name).collect(Collectors.joining(", ")));
@@ -140,12 +141,13 @@ public record SignedFile(SignedKind kind, String signer, String json) {
     }
 
     /** Returns the refusal of a file that cannot be what its signer wrote. */
-    public static PartRefusal damaged() {
-        return new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "licences-file-damaged");
+    public static ServiceException damaged() {
+        return new ServiceException(
+                ServiceException.Kind.MALFORMED_REQUEST, "licences-file-damaged");
     }
 
     /** Returns what it holds. */
-    public <T> T content(Class<T> type) throws PartRefusal {
+    public <T> T content(Class<T> type) throws ServiceException {
         try {
             return Optional.ofNullable(JSON.readValue(json, type)).orElseThrow(SignedFile::damaged);
         } catch (JsonProcessingException e) {
@@ -154,18 +156,18 @@ public record SignedFile(SignedKind kind, String signer, String json) {
     }
 
     /** Returns if one of these keys has signed it. */
-    public void requireSigner(Collection<String> trusted) throws PartRefusal {
+    public void requireSigner(Collection<String> trusted) throws ServiceException {
         if (!trusted.contains(signer)) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST, "licences-file-foreign", signer);
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-file-foreign", signer);
         }
     }
 
     /** Returns if a file was made for the licence server that reads it. */
-    public static void requireRecipient(String named, String own) throws PartRefusal {
+    public static void requireRecipient(String named, String own) throws ServiceException {
         if (!named.equals(own)) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST, "licences-file-for-other", named, own);
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-file-for-other", named, own);
         }
     }
 

@@ -2,7 +2,7 @@ package io.understudy.licences.name;
 
 import io.understudy.licences.store.KeptSetting;
 import io.understudy.licences.view.NameReport;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -72,13 +72,14 @@ public final class ServerName {
     }
 
     /** Says how a name would do; it asks the host's name server, and changes nothing. */
-    public NameReport check(Connection connection, String typed) throws SQLException, PartRefusal {
+    public NameReport check(Connection connection, String typed)
+            throws SQLException, ServiceException {
         ProductName name =
                 ProductName.read(typed)
                         .orElseThrow(
                                 () ->
-                                        new PartRefusal(
-                                                PartRefusal.Kind.MALFORMED_REQUEST,
+                                        new ServiceException(
+                                                ServiceException.Kind.MALFORMED_REQUEST,
                                                 "licences-name-wrong",
                                                 typed));
         List<String> addresses =
@@ -127,10 +128,11 @@ public final class ServerName {
     }
 
     /** Takes a name that {@link #check} has judged. */
-    public void change(Connection connection, NameReport checked) throws SQLException, PartRefusal {
+    public void change(Connection connection, NameReport checked)
+            throws SQLException, ServiceException {
         if (!checked.possible()) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST,
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
                     "licences-name-unfit",
                     checked.name(),
                     String.join(", ", checked.virtual()));

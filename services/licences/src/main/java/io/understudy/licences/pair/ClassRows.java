@@ -2,7 +2,7 @@ package io.understudy.licences.pair;
 
 import io.understudy.licences.store.LicenceFields;
 import io.understudy.licences.view.ClassRule;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.RowStore;
 import io.understudy.part.sheet.SheetSubject;
@@ -59,7 +59,8 @@ public final class ClassRows implements RowStore<ClassRule> {
     }
 
     /** Enters a rule, or changes it. */
-    public void enter(Connection connection, ClassRule given) throws SQLException, PartRefusal {
+    public void enter(Connection connection, ClassRule given)
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         ClassRule rule =
                 read(

@@ -15,7 +15,7 @@ import io.understudy.licences.view.LicensedHost;
 import io.understudy.licences.view.ListedSite;
 import io.understudy.licences.view.PairActivation;
 import io.understudy.licences.view.PairLicensing;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.store.BoundSql;
 import java.security.SecureRandom;
@@ -89,14 +89,16 @@ public final class PairLicences {
     }
 
     private static LicensedHost host(Connection connection, String node)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         return hosts(connection).stream()
                 .filter(one -> one.node().equals(node))
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new PartRefusal(
-                                        PartRefusal.Kind.NOT_FOUND, "licences-node-unknown", node));
+                                new ServiceException(
+                                        ServiceException.Kind.NOT_FOUND,
+                                        "licences-node-unknown",
+                                        node));
     }
 
     private List<PairActivation> activations(Connection connection) throws SQLException {
@@ -136,7 +138,7 @@ public final class PairLicences {
      * the node.
      */
     public LicenceFile identity(Connection connection, String node, String applicant)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String words = fields.remark("applicant", applicant);
         fields.check();
@@ -159,7 +161,7 @@ public final class PairLicences {
     /** Makes a licence from the host file of a site, or of this licence server itself. */
     public IssuedLicence issue(
             Connection connection, SignedFile file, String typedProduct, String typedEnd)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String product = fields.needed("product", typedProduct);
         String ends = fields.day("ends", typedEnd);
@@ -193,7 +195,7 @@ public final class PairLicences {
 
     /** Activates a licence on a node, as MAIN or STANDBY. */
     public void activate(Connection connection, SignedFile file, String node, String role)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         file.requireSigner(List.of(centre.issuer(connection)));
         PairLicence licence = file.content(PairLicence.class);
         SignedFile.requireRecipient(licence.recipient(), keys.fingerprint(connection));
@@ -204,7 +206,8 @@ public final class PairLicences {
         }
         fields.check();
         if (!ends.isEmpty() && LocalDate.parse(ends).isBefore(LocalDate.now(clock))) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "licences-pair-ended", ends);
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "licences-pair-ended", ends);
         }
         LicensedHost host = host(connection, node);
         BoundSql.change(
@@ -216,8 +219,8 @@ public final class PairLicences {
         if (role.equals(STANDBY)) {
             requireMayBack(connection, host, licence);
         } else if (!host.id().equals(licence.main().id())) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST,
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
                     "licences-pair-other-host",
                     licence.main().id(),
                     node,
@@ -239,10 +242,10 @@ public final class PairLicences {
     }
 
     private void requireMayBack(Connection connection, LicensedHost host, PairLicence licence)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         if (host.id().equals(licence.main().id())) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST,
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
                     "licences-pair-same-host",
                     host.node(),
                     host.id());
@@ -253,8 +256,8 @@ public final class PairLicences {
                 continue;
             }
             if (one.licence().equals(licence.licence()) && !one.node().equals(host.node())) {
-                throw new PartRefusal(
-                        PartRefusal.Kind.NAME_TAKEN, "licences-pair-has-standby", one.node());
+                throw new ServiceException(
+                        ServiceException.Kind.NAME_TAKEN, "licences-pair-has-standby", one.node());
             }
             if (one.node().equals(host.node()) && one.product().equals(licence.product())) {
                 mains.put(one.mainHost(), one.mainClass());
@@ -263,8 +266,8 @@ public final class PairLicences {
         mains.put(licence.main().id(), licence.main().hostClass());
         if (!ClassRows.allow(
                 ClassRows.all(connection), host.hostClass(), List.copyOf(mains.values()))) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST,
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
                     "licences-pair-class",
                     host.node(),
                     host.hostClass(),
@@ -273,11 +276,11 @@ public final class PairLicences {
     }
 
     /** Takes an activation away. */
-    public void deactivate(Connection connection, long id) throws SQLException, PartRefusal {
+    public void deactivate(Connection connection, long id) throws SQLException, ServiceException {
         if (BoundSql.change(
                         connection, "DELETE FROM understudy_licence_activation WHERE id = ?", id)
                 == 0) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "part-no-number", id);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "part-no-number", id);
         }
     }
 }

@@ -20,7 +20,7 @@ import io.understudy.licences.wire.RegistrationAnswer;
 import io.understudy.licences.wire.RegistrationRequest;
 import io.understudy.licences.wire.RenewalRequest;
 import io.understudy.licences.wire.UsageReport;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import java.io.IOException;
 import java.io.InputStream;
@@ -176,7 +176,7 @@ public final class ProductRoutes implements HttpHandler {
             SignedFile request =
                     SignedFile.read(bytes(exchange, SignedFile.LARGEST), SignedKind.REQUEST);
             return connections.change(c -> sites.answer(c, request, called)).answer().text();
-        } catch (PartRefusal e) {
+        } catch (ServiceException e) {
             throw ProductProblem.SITE_UNKNOWN.because(
                     "The centre refuses the request (" + e.getMessage() + ").");
         }

@@ -16,7 +16,7 @@ import io.understudy.licences.wire.RegistrationAnswer;
 import io.understudy.licences.wire.RegistrationRequest;
 import io.understudy.licences.wire.RenewalRequest;
 import io.understudy.licences.wire.UsageReport;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.store.BoundSql;
 import java.sql.Connection;
@@ -361,13 +361,13 @@ public final class RegistrationDesk {
 
     /** Ends a registration by a person's word, as its product is gone without one. */
     public void remove(Connection connection, AccountVisitor who, String identity)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         Known known =
                 find(connection, identity)
                         .orElseThrow(
                                 () ->
-                                        new PartRefusal(
-                                                PartRefusal.Kind.NOT_FOUND,
+                                        new ServiceException(
+                                                ServiceException.Kind.NOT_FOUND,
                                                 "part-no-number",
                                                 identity));
         who.require(connection, known.account(), AccountRole.OPERATOR);

@@ -19,9 +19,9 @@ import io.understudy.licences.view.LicenceServer;
 import io.understudy.licences.view.NameReport;
 import io.understudy.licences.view.ProductAddress;
 import io.understudy.licences.view.RegistrationTokenOrder;
-import io.understudy.part.rest.Inquiry;
-import io.understudy.part.rest.PartRefusal;
-import io.understudy.part.rest.PartRoutes;
+import io.understudy.part.control.ControlRequest;
+import io.understudy.part.control.ControlRoutes;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The questions of the console, by method and first word of the path; each is one transaction. */
-public final class LicenceRoutes implements PartRoutes {
+public final class LicenceRoutes implements ControlRoutes {
 
     private final Connections connections;
     private final LicenceBooks books;
@@ -40,11 +40,13 @@ public final class LicenceRoutes implements PartRoutes {
     private final Map<String, Route> routes = new HashMap<>();
 
     private interface Asked {
-        Object answer(Connection connection, Inquiry inquiry) throws SQLException, PartRefusal;
+        Object answer(Connection connection, ControlRequest inquiry)
+                throws SQLException, ServiceException;
     }
 
     private interface Deed {
-        void run(Connection connection, Inquiry inquiry) throws SQLException, PartRefusal;
+        void run(Connection connection, ControlRequest inquiry)
+                throws SQLException, ServiceException;
     }
 
     /**
@@ -119,7 +121,7 @@ public final class LicenceRoutes implements PartRoutes {
                 });
     }
 
-    private static AccountVisitor who(Inquiry inquiry) {
+    private static AccountVisitor who(ControlRequest inquiry) {
         String created = inquiry.text("whoCreated");
         return new AccountVisitor(
                 inquiry.text("who"),
@@ -129,7 +131,7 @@ public final class LicenceRoutes implements PartRoutes {
     }
 
     private AccountContents contents(Connection connection, AccountVisitor who, long id)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         return new AccountContents(
                 books.accounts().find(connection, who, id),
                 books.accounts().people(connection, id),
@@ -169,8 +171,8 @@ public final class LicenceRoutes implements PartRoutes {
                 (c, q) -> {
                     // Refused here, so that only those who may give roles learn which names exist.
                     if (q.flag("unknown") && !q.text("role").isEmpty()) {
-                        throw new PartRefusal(
-                                PartRefusal.Kind.MALFORMED_REQUEST,
+                        throw new ServiceException(
+                                ServiceException.Kind.MALFORMED_REQUEST,
                                 "licences-person-unknown",
                                 q.text("person"));
                     }
@@ -226,8 +228,8 @@ public final class LicenceRoutes implements PartRoutes {
                 (c, q) -> new ProductAddress(books.name().url(c), books.keys().authority(c)));
     }
 
-    private LicenceServer server(Connection connection, Inquiry inquiry)
-            throws SQLException, PartRefusal {
+    private LicenceServer server(Connection connection, ControlRequest inquiry)
+            throws SQLException, ServiceException {
         return new LicenceServer(
                 instance,
                 books.name().check(connection, books.name().now(connection)),
@@ -256,7 +258,7 @@ public final class LicenceRoutes implements PartRoutes {
     }
 
     /** The name server is asked before the change begins, which others would wait for. */
-    private NameReport rename(Inquiry inquiry) throws SQLException, PartRefusal {
+    private NameReport rename(ControlRequest inquiry) throws SQLException, ServiceException {
         NameReport checked = connections.read(c -> books.name().check(c, inquiry.text("name")));
         return inquiry.flag("dryRun")
                 ? checked
@@ -268,8 +270,8 @@ public final class LicenceRoutes implements PartRoutes {
                         });
     }
 
-    private BroughtFile bring(Connection connection, Inquiry inquiry)
-            throws SQLException, PartRefusal {
+    private BroughtFile bring(Connection connection, ControlRequest inquiry)
+            throws SQLException, ServiceException {
         SignedFile file =
                 SignedFile.read(
                         inquiry.body(),

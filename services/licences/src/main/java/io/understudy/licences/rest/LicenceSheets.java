@@ -11,8 +11,8 @@ import io.understudy.licences.view.Entitlement;
 import io.understudy.licences.view.LicenceAccount;
 import io.understudy.licences.view.LicenceAccounts;
 import io.understudy.licences.view.ListedRegistrations;
-import io.understudy.part.rest.Inquiry;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ControlRequest;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.sheet.SheetWriter;
 import io.understudy.part.store.Connections;
@@ -59,7 +59,7 @@ final class LicenceSheets {
         return new SheetImport(connections, "understudy_licence_import", Map.of()).past();
     }
 
-    SheetReport bring(Inquiry inquiry) throws SQLException, PartRefusal {
+    SheetReport bring(ControlRequest inquiry) throws SQLException, ServiceException {
         if (inquiry.text("kind").equals(ENTITLEMENTS)) {
             connections.read(
                     c -> {
@@ -70,11 +70,11 @@ final class LicenceSheets {
         return imports().bring(SheetImport.Request.of(inquiry));
     }
 
-    PastImport undo(long id) throws SQLException, PartRefusal {
+    PastImport undo(long id) throws SQLException, ServiceException {
         return imports().undo(id);
     }
 
-    String export(String kind) throws SQLException, PartRefusal {
+    String export(String kind) throws SQLException, ServiceException {
         SheetWriter table = new SheetWriter();
         return connections.read(
                 c -> {
@@ -85,8 +85,8 @@ final class LicenceSheets {
                         case "registrations" -> registrations(c, table);
                         case "classes" -> classes(c, table);
                         default ->
-                                throw new PartRefusal(
-                                        PartRefusal.Kind.NOT_FOUND,
+                                throw new ServiceException(
+                                        ServiceException.Kind.NOT_FOUND,
                                         "sheet-kind",
                                         kind,
                                         "accounts, entitlements, usage, registrations, classes");
@@ -101,22 +101,24 @@ final class LicenceSheets {
     }
 
     private List<LicenceAccount> everyAccount(Connection connection)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         LicenceAccounts all =
                 books.accounts().list(connection, AccountVisitor.ALL, "", "", MOST_EXPORTED);
         requireWhole(all.next());
         return all.accounts();
     }
 
-    private static void requireWhole(String next) throws PartRefusal {
+    private static void requireWhole(String next) throws ServiceException {
         if (!next.isEmpty()) {
-            throw new PartRefusal(
-                    PartRefusal.Kind.MALFORMED_REQUEST, "licences-export-large", MOST_EXPORTED);
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST,
+                    "licences-export-large",
+                    MOST_EXPORTED);
         }
     }
 
     private void entitlements(Connection connection, SheetWriter table)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         Map<Long, LicenceAccount> accounts =
                 everyAccount(connection).stream()
                         .collect(Collectors.toMap(LicenceAccount::id, one -> one));
@@ -137,7 +139,8 @@ final class LicenceSheets {
         }
     }
 
-    private void usage(Connection connection, SheetWriter table) throws SQLException, PartRefusal {
+    private void usage(Connection connection, SheetWriter table)
+            throws SQLException, ServiceException {
         table.add(
                 List.of(
                         "account",
@@ -166,7 +169,7 @@ final class LicenceSheets {
     }
 
     private static void registrations(Connection connection, SheetWriter table)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         ListedRegistrations all =
                 RegistrationList.find(
                         connection,

@@ -7,7 +7,7 @@ import io.understudy.licences.pair.PairLicences;
 import io.understudy.licences.rest.LicenceBooks;
 import io.understudy.licences.store.LicenceLines;
 import io.understudy.licences.view.LicensedHost;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.Connections;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
@@ -35,7 +35,7 @@ final class LicenceRounds {
     private Instant tidied = Instant.EPOCH;
 
     private interface Round {
-        void run() throws SQLException, PartRefusal, GeneralSecurityException;
+        void run() throws SQLException, ServiceException, GeneralSecurityException;
     }
 
     LicenceRounds(
@@ -129,7 +129,7 @@ final class LicenceRounds {
         try {
             round.run();
             said.remove(what);
-        } catch (SQLException | PartRefusal | GeneralSecurityException e) {
+        } catch (SQLException | ServiceException | GeneralSecurityException e) {
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             if (!why.equals(said.put(what, why))) {
                 LOG.log(System.Logger.Level.WARNING, "{0}: {1}; it is tried again", what, why);

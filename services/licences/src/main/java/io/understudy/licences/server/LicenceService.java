@@ -17,10 +17,10 @@ import io.understudy.licences.product.RegistrationDesk;
 import io.understudy.licences.rest.LicenceBooks;
 import io.understudy.licences.rest.LicenceRoutes;
 import io.understudy.licences.store.LicenceLines;
+import io.understudy.part.control.ControlServer;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
 import io.understudy.part.health.ProbeTargets;
-import io.understudy.part.rest.PartServer;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.PartDatabase;
@@ -135,7 +135,7 @@ public final class LicenceService implements MonitoredService {
                         }));
         if (settings.stateFile().isPresent()) {
             kept(
-                    new PartServer(
+                    new ControlServer(
                             settings.stateFile().get().resolveSibling(PART),
                             "licence-console",
                             new LicenceRoutes(connections, books, call, settings.instance())));

@@ -1,6 +1,6 @@
 package io.understudy.licences.store;
 
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
 import java.text.Normalizer;
@@ -79,7 +79,7 @@ public final class LicenceFields extends FieldReader {
     }
 
     /** Returns if nothing is wrong so far. */
-    public void check() throws PartRefusal {
+    public void check() throws ServiceException {
         if (!faults().isEmpty()) {
             throw refusal();
         }

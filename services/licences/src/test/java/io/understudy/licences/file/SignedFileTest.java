@@ -8,7 +8,7 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import io.understudy.licences.view.LicensedHost;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +24,11 @@ class SignedFileTest {
     private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
     private final String text = SignedFile.write(SignedKind.HOST, "alpha", CONTENT, key).text();
 
-    SignedFileTest() throws JOSEException, PartRefusal {}
+    SignedFileTest() throws JOSEException, ServiceException {}
 
     private static String refusal(String file) {
         return assertThrows(
-                        PartRefusal.class,
+                        ServiceException.class,
                         () ->
                                 SignedFile.read(
                                         file.getBytes(StandardCharsets.UTF_8), SignedKind.HOST))
@@ -72,6 +72,6 @@ class SignedFileTest {
         SignedFile read = SignedFile.read(file, SignedKind.HOST);
         assertEquals(
                 "licences-file-damaged",
-                assertThrows(PartRefusal.class, () -> read.content(HostIdentity.class)).key());
+                assertThrows(ServiceException.class, () -> read.content(HostIdentity.class)).key());
     }
 }

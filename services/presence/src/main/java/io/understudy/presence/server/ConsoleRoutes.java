@@ -1,6 +1,6 @@
 package io.understudy.presence.server;
 
-import io.understudy.part.rest.PartRoutes;
+import io.understudy.part.control.ControlRoutes;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.Connections;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * The console's questions. The state comes from the database, so either node's console knows both
  * servers.
  */
-final class ConsoleRoutes implements PartRoutes {
+final class ConsoleRoutes implements ControlRoutes {
 
     private final PresenceSettings settings;
     private final Connections connections;

@@ -1,15 +1,15 @@
 package io.understudy.presence.server;
 
-import io.understudy.part.rest.Inquiry;
-import io.understudy.part.rest.PartRefusal;
-import io.understudy.part.rest.PartRoutes;
+import io.understudy.part.control.ControlRequest;
+import io.understudy.part.control.ControlRoutes;
+import io.understudy.part.control.ServiceException;
 import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.view.ServerReport;
 import java.util.Optional;
 
 /** The node's one question: it says what it does with a home, and hears whether that is done. */
-final class NodeRoutes implements PartRoutes {
+final class NodeRoutes implements ControlRoutes {
 
     private final ServedHomes served;
     private final ServerKeeper keeper;
@@ -36,7 +36,7 @@ final class NodeRoutes implements PartRoutes {
                 : Optional.empty();
     }
 
-    private HomeAnswer claim(Inquiry inquiry) throws PartRefusal {
+    private HomeAnswer claim(ControlRequest inquiry) throws ServiceException {
         ServedHomes.HomeClaim said = inquiry.as(ServedHomes.HomeClaim.class);
         String home = inquiry.name();
         // Two groups would take one another's homes from the users.

@@ -1,8 +1,8 @@
 package io.understudy.presence.server;
 
+import io.understudy.part.control.ControlServer;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
-import io.understudy.part.rest.PartServer;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.Connections;
 import io.understudy.part.told.ToldState;
@@ -61,12 +61,12 @@ public final class PresenceService implements MonitoredService {
             open.push(RepeatedWork.every(KEEP_EVERY, "presence-keeper", keeper::round));
             open.push(RepeatedWork.every(BOOK_EVERY, "presence-book", rounds::round));
             open.push(
-                    new PartServer(
+                    new ControlServer(
                             settings.stateFile().resolveSibling(FOR_NODE),
                             "presence-node",
                             new NodeRoutes(served, keeper, settings)));
             open.push(
-                    new PartServer(
+                    new ControlServer(
                             settings.stateFile().resolveSibling(FOR_CONSOLE),
                             "presence-console",
                             new ConsoleRoutes(settings, connections, users, keeper)));

@@ -3,7 +3,7 @@ package io.understudy.presence.store;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
 import io.understudy.presence.view.PresenceServer;
 import io.understudy.presence.view.ServerReport;
@@ -111,14 +111,15 @@ public final class ServerBook {
 
     /** Wants a server empty, or in use again; the last one that works is not drained. */
     public static void drain(Connection connection, String node, boolean drained)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         List<PresenceServer> all = all(connection);
         named(all, node);
         if (drained
                 && all.stream()
                         .noneMatch(
                                 one -> !one.node().equals(node) && one.works() && !one.drained())) {
-            throw new PartRefusal(PartRefusal.Kind.NAME_TAKEN, "presence-last-server", node);
+            throw new ServiceException(
+                    ServiceException.Kind.NAME_TAKEN, "presence-last-server", node);
         }
         BoundSql.change(
                 connection,
@@ -129,10 +130,11 @@ public final class ServerBook {
 
     /** Asks for an upgrade of a server that is drained and serves no home. */
     public static void upgrade(Connection connection, String node)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         PresenceServer server = named(all(connection), node);
         if (!server.drained() || !server.report().serves().isEmpty()) {
-            throw new PartRefusal(PartRefusal.Kind.NAME_TAKEN, "presence-not-drained", node);
+            throw new ServiceException(
+                    ServiceException.Kind.NAME_TAKEN, "presence-not-drained", node);
         }
         BoundSql.change(
                 connection,
@@ -140,13 +142,16 @@ public final class ServerBook {
                 node);
     }
 
-    private static PresenceServer named(List<PresenceServer> all, String node) throws PartRefusal {
+    private static PresenceServer named(List<PresenceServer> all, String node)
+            throws ServiceException {
         return all.stream()
                 .filter(one -> one.node().equals(node))
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new PartRefusal(
-                                        PartRefusal.Kind.NOT_FOUND, "presence-no-server", node));
+                                new ServiceException(
+                                        ServiceException.Kind.NOT_FOUND,
+                                        "presence-no-server",
+                                        node));
     }
 }

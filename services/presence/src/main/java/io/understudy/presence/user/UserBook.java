@@ -1,6 +1,6 @@
 package io.understudy.presence.user;
 
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldReader;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.sheet.SheetWriter;
@@ -89,7 +89,7 @@ public final class UserBook {
      * @param isNew whether the name must be free; else it must be taken
      */
     public PresenceUser put(String given, PresenceUserOrder order, boolean isNew)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         String name = PresenceUserRows.key(given, domain);
         Map<String, String> cells = new HashMap<>();
         Optional.ofNullable(order.password()).ifPresent(one -> cells.put("password", one));
@@ -100,8 +100,8 @@ public final class UserBook {
                             new PresenceUserRows(c, domain, directory, Optional.of(random));
                     PresenceUserRows.PresenceRow former = rows.load(c, List.of(name)).get(name);
                     if (isNew && former != null) {
-                        throw new PartRefusal(
-                                PartRefusal.Kind.NAME_TAKEN, "presence-user-there", name);
+                        throw new ServiceException(
+                                ServiceException.Kind.NAME_TAKEN, "presence-user-there", name);
                     }
                     if (!isNew && former == null) {
                         throw unknown(name);
@@ -122,7 +122,7 @@ public final class UserBook {
     }
 
     /** Removes a user with roster and mail; the user's sessions end. */
-    public void remove(String given) throws SQLException, PartRefusal {
+    public void remove(String given) throws SQLException, ServiceException {
         String name = PresenceUserRows.key(given, domain);
         connections.change(
                 c -> {
@@ -136,8 +136,8 @@ public final class UserBook {
                 });
     }
 
-    private static PartRefusal unknown(String name) {
-        return new PartRefusal(PartRefusal.Kind.NOT_FOUND, "presence-no-user", name);
+    private static ServiceException unknown(String name) {
+        return new ServiceException(ServiceException.Kind.NOT_FOUND, "presence-no-user", name);
     }
 
     /**

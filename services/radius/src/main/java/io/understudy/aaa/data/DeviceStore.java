@@ -4,7 +4,7 @@ import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.view.DeviceOrder;
 import io.understudy.aaa.view.NetworkDevice;
 import io.understudy.aaa.view.NetworkDevices;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
 import io.understudy.part.sheet.RowStore;
@@ -101,7 +101,7 @@ public final class DeviceStore implements RowStore<DeviceRow> {
     }
 
     /** Returns one device. */
-    public NetworkDevice find(long id) throws SQLException, PartRefusal {
+    public NetworkDevice find(long id) throws SQLException, ServiceException {
         return connections.read(DeviceStore::all).stream()
                 .filter(row -> row.id() == id)
                 .findFirst()
@@ -114,9 +114,9 @@ public final class DeviceStore implements RowStore<DeviceRow> {
      *
      * @param id 0 for a new one
      */
-    public NetworkDevice save(long id, DeviceOrder order) throws SQLException, PartRefusal {
+    public NetworkDevice save(long id, DeviceOrder order) throws SQLException, ServiceException {
         FieldReader reader = new FieldReader(0);
-        List<PartRefusal> refusal = new ArrayList<>();
+        List<ServiceException> refusal = new ArrayList<>();
         DeviceRow saved =
                 connections.change(
                         connection -> {
@@ -133,8 +133,8 @@ public final class DeviceStore implements RowStore<DeviceRow> {
                                                     row.id() != id
                                                             && key(row.address()).equals(key))) {
                                 refusal.add(
-                                        new PartRefusal(
-                                                PartRefusal.Kind.NAME_TAKEN,
+                                        new ServiceException(
+                                                ServiceException.Kind.NAME_TAKEN,
                                                 "aaa-device-taken",
                                                 next.address()));
                             } else if (reader.faults().isEmpty()) {
@@ -151,12 +151,12 @@ public final class DeviceStore implements RowStore<DeviceRow> {
         return saved.shown();
     }
 
-    private static PartRefusal unknown(long id) {
-        return new PartRefusal(PartRefusal.Kind.NOT_FOUND, "aaa-device-unknown", id);
+    private static ServiceException unknown(long id) {
+        return new ServiceException(ServiceException.Kind.NOT_FOUND, "aaa-device-unknown", id);
     }
 
     /** Removes a device: it is not answered any more. */
-    public NetworkDevice remove(long id) throws SQLException, PartRefusal {
+    public NetworkDevice remove(long id) throws SQLException, ServiceException {
         return connections
                 .change(
                         connection -> {

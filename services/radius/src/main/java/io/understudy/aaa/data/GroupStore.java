@@ -2,7 +2,7 @@ package io.understudy.aaa.data;
 
 import io.understudy.aaa.view.GroupOrder;
 import io.understudy.aaa.view.NetworkGroup;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.store.Connections;
 import java.sql.Connection;
@@ -77,7 +77,7 @@ public final class GroupStore {
     }
 
     /** Says what holds for a group, also for one that nobody is in yet. */
-    public void change(String name, GroupOrder order) throws SQLException, PartRefusal {
+    public void change(String name, GroupOrder order) throws SQLException, ServiceException {
         UserFields reader = new UserFields(0);
         String checked = reader.text("name", name);
         if (checked == null) {

@@ -5,7 +5,7 @@ import io.understudy.aaa.store.UnverifiedAccounts;
 import io.understudy.aaa.view.NetworkUser;
 import io.understudy.aaa.view.NetworkUsers;
 import io.understudy.aaa.view.UserOrder;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.RowStore;
 import io.understudy.part.sheet.SheetSubject;
@@ -142,17 +142,17 @@ public final class UserStore implements RowStore<UserRows> {
     }
 
     /** Makes a user. */
-    public NetworkUser add(UserOrder order) throws SQLException, PartRefusal {
+    public NetworkUser add(UserOrder order) throws SQLException, ServiceException {
         return save(order.name(), order, false);
     }
 
     /** Changes a user. */
-    public NetworkUser change(String name, UserOrder order) throws SQLException, PartRefusal {
+    public NetworkUser change(String name, UserOrder order) throws SQLException, ServiceException {
         return save(name, order, true);
     }
 
     private NetworkUser save(String name, UserOrder order, boolean isThere)
-            throws SQLException, PartRefusal {
+            throws SQLException, ServiceException {
         UserFields reader = new UserFields(0);
         String checked = reader.text("name", name);
         if (checked == null) {
@@ -184,17 +184,18 @@ public final class UserStore implements RowStore<UserRows> {
         if (done.isEmpty()) {
             throw isThere
                     ? unknown(name)
-                    : new PartRefusal(PartRefusal.Kind.NAME_TAKEN, "aaa-user-taken", name);
+                    : new ServiceException(
+                            ServiceException.Kind.NAME_TAKEN, "aaa-user-taken", name);
         }
         return done.get().shown(zone);
     }
 
-    private static PartRefusal unknown(String name) {
-        return new PartRefusal(PartRefusal.Kind.NOT_FOUND, "aaa-user-unknown", name);
+    private static ServiceException unknown(String name) {
+        return new ServiceException(ServiceException.Kind.NOT_FOUND, "aaa-user-unknown", name);
     }
 
     /** Removes a user with all rows. */
-    public NetworkUser remove(String name) throws SQLException, PartRefusal {
+    public NetworkUser remove(String name) throws SQLException, ServiceException {
         return connections
                 .change(
                         connection -> {

@@ -17,9 +17,9 @@ import io.understudy.aaa.view.NetworkUser;
 import io.understudy.aaa.view.NetworkUsers;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.UserOrder;
-import io.understudy.part.rest.Inquiry;
-import io.understudy.part.rest.PartRefusal;
-import io.understudy.part.rest.PartRoutes;
+import io.understudy.part.control.ControlRequest;
+import io.understudy.part.control.ControlRoutes;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.sheet.SheetWriter;
 import io.understudy.part.store.Connections;
@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The questions of the console, by method and first word of the path. */
-public final class DataRoutes implements PartRoutes {
+public final class DataRoutes implements ControlRoutes {
 
     /** A spreadsheet takes so many; the largest site that was told of has a tenth. */
     private static final int MOST_EXPORTED = 100_000;
@@ -101,8 +101,8 @@ public final class DataRoutes implements PartRoutes {
                                 : users.find(q.name())
                                         .orElseThrow(
                                                 () ->
-                                                        new PartRefusal(
-                                                                PartRefusal.Kind.NOT_FOUND,
+                                                        new ServiceException(
+                                                                ServiceException.Kind.NOT_FOUND,
                                                                 "aaa-user-unknown",
                                                                 q.name())));
         routes.put("GET users.csv", q -> userTable());
@@ -141,7 +141,7 @@ public final class DataRoutes implements PartRoutes {
         return Optional.ofNullable(routes.get(method + " " + word));
     }
 
-    private NetworkUsers userPage(Inquiry q) throws SQLException {
+    private NetworkUsers userPage(ControlRequest q) throws SQLException {
         return q.flag("unverified")
                 ? users.unverified(q.text("text"), q.flag("guests"), q.text("after"), q.limit())
                 : users.list(q.text("text"), q.flag("guests"), q.text("after"), q.limit());
@@ -156,22 +156,22 @@ public final class DataRoutes implements PartRoutes {
         }
     }
 
-    private Object trial(Inquiry inquiry) throws PartRefusal {
+    private Object trial(ControlRequest inquiry) throws ServiceException {
         TrialLogin login = inquiry.as(TrialLogin.class);
         if (login.user() == null || login.user().isBlank() || login.password() == null) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "aaa-trial-lacks");
+            throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "aaa-trial-lacks");
         }
         if (login.password().getBytes(StandardCharsets.UTF_8).length > 128
                 || login.user().length() > 60
                 || login.station() != null && login.station().length() > 60) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "aaa-trial-long");
+            throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "aaa-trial-long");
         }
         Policy policy =
                 policies.get()
                         .orElseThrow(
                                 () ->
-                                        new PartRefusal(
-                                                PartRefusal.Kind.PART_SILENT, "aaa-no-users"));
+                                        new ServiceException(
+                                                ServiceException.Kind.PART_SILENT, "aaa-no-users"));
         return trials.decide(login, policy);
     }
 

@@ -16,7 +16,7 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -42,7 +42,7 @@ final class TrialDesk {
         this.node = node;
     }
 
-    synchronized TrialOutcome decide(TrialLogin login, Policy policy) throws PartRefusal {
+    synchronized TrialOutcome decide(TrialLogin login, Policy policy) throws ServiceException {
         byte[] authenticator = requests.authenticator();
         List<Attribute> attributes = new ArrayList<>();
         attributes.add(RadiusRequests.text(Attribute.USER_NAME, login.user()));
@@ -63,7 +63,7 @@ final class TrialDesk {
                                             attributes.toArray(Attribute[]::new))));
             LoginVerdict verdict = logins.ask(request, device, policy, clock.instant()).join();
             if (verdict.outcome() == Outcome.UNKNOWN) {
-                throw new PartRefusal(PartRefusal.Kind.PART_SILENT, "aaa-no-directory");
+                throw new ServiceException(ServiceException.Kind.PART_SILENT, "aaa-no-directory");
             }
             boolean accepted = verdict.outcome() == Outcome.ACCEPTED;
             return new TrialOutcome(

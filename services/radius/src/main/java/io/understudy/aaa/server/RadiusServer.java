@@ -30,10 +30,10 @@ import io.understudy.aaa.tacacs.TacacsDesk;
 import io.understudy.aaa.tacacs.TacacsServer;
 import io.understudy.aaa.tunnel.TunnelSettings;
 import io.understudy.aaa.tunnel.Tunnels;
+import io.understudy.part.control.ControlServer;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
 import io.understudy.part.os.PrivateFiles;
-import io.understudy.part.rest.PartServer;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.PartDatabase;
@@ -359,7 +359,7 @@ public final class RadiusServer implements MonitoredService {
         if (settings.stateFile().isPresent()) {
             // Beside what the node tells stands what it is told.
             open.push(
-                    new PartServer(
+                    new ControlServer(
                             settings.stateFile().get().resolveSibling(PART),
                             "radius-console",
                             new DataRoutes(

@@ -16,7 +16,7 @@ import io.understudy.aaa.view.NetworkUser;
 import io.understudy.aaa.view.UserOrder;
 import io.understudy.aaa.view.UserSession;
 import io.understudy.aaa.view.WhyRefused;
-import io.understudy.part.rest.PartRefusal;
+import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetImport;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.SealedSecrets;
@@ -176,11 +176,11 @@ class DataTest {
                         null);
         assertTrue(users.add(printer).withoutPassword());
         assertEquals("00:11:22:aa:bb:cc", users.find("0011-22AA-BBCC").orElseThrow().name());
-        PartRefusal refused =
+        ServiceException refused =
                 assertThrows(
-                        PartRefusal.class,
+                        ServiceException.class,
                         () -> users.add(order("001122aabbcc", "four words", null)));
-        assertEquals(PartRefusal.Kind.NAME_TAKEN, refused.kind());
+        assertEquals(ServiceException.Kind.NAME_TAKEN, refused.kind());
     }
 
     @Test
@@ -199,15 +199,15 @@ class DataTest {
                         0,
                         null,
                         null);
-        PartRefusal refused = assertThrows(PartRefusal.class, () -> users.add(wrong));
+        ServiceException refused = assertThrows(ServiceException.class, () -> users.add(wrong));
         assertEquals(
                 List.of("NO_DAY", "NO_VLAN", "NO_TIMES", "NO_NUMBER"),
                 refused.faults().stream().map(SheetFault::code).toList());
         assertEquals("0", postgres.query("SELECT count(*) FROM radcheck"));
         for (String name : List.of(" ", "a\0b")) {
-            assertThrows(PartRefusal.class, () -> users.add(order(name, "x", null)));
+            assertThrows(ServiceException.class, () -> users.add(order(name, "x", null)));
             assertThrows(
-                    PartRefusal.class,
+                    ServiceException.class,
                     () ->
                             new GroupStore(connections)
                                     .change(name, new GroupOrder("12", null, null, null)));
@@ -223,7 +223,7 @@ class DataTest {
         assertFalse(stored.contains("its secret"));
         devices.save(id, new DeviceOrder("10.0.8.0/24", "floor-3", "h3c", "yes", null, null));
         assertEquals(stored, postgres.query("SELECT secret FROM nas"));
-        assertThrows(PartRefusal.class, () -> devices.save(0, order), "the address is taken");
+        assertThrows(ServiceException.class, () -> devices.save(0, order), "the address is taken");
         assertEquals("floor-3", devices.list("FLOOR", "", 10).devices().get(0).name());
         assertEquals(0, devices.list("null", "", 10).total(), "a note that is not there");
     }
@@ -459,17 +459,19 @@ class DataTest {
     @Test
     void columnsWithUnknownHeadingsAreMappedByTheUser() throws Exception {
         String table = "Kennung,Kennwort,Raum\nann,Birch-41q,12\n";
-        PartRefusal refused = assertThrows(PartRefusal.class, () -> bring(table, ""));
+        ServiceException refused = assertThrows(ServiceException.class, () -> bring(table, ""));
         assertEquals("sheet-heading", refused.key());
         assertEquals("name", refused.values().get(0));
 
         SheetReport question = bring(table, "", "auto", "1");
         assertEquals(List.of("name"), question.unresolved());
         assertEquals(List.of("Kennung", "Kennwort", "Raum"), question.ignored());
-        assertThrows(PartRefusal.class, () -> bring(table, "li.wei", "auto", "1"));
+        assertThrows(ServiceException.class, () -> bring(table, "li.wei", "auto", "1"));
         assertEquals(
                 "sheet-heading-row-needed",
-                assertThrows(PartRefusal.class, () -> bring(table, "li.wei", "name,password", ""))
+                assertThrows(
+                                ServiceException.class,
+                                () -> bring(table, "li.wei", "name,password", ""))
                         .key());
 
         assertEquals(1, bring(table, "li.wei", "name,password,note", "1").made());
@@ -510,7 +512,7 @@ class DataTest {
         List<SheetFault> missing = List.of(new SheetFault(3, "password", "MISSING", ""));
         assertEquals(missing, report.faults());
         assertEquals(missing, bring("name,Kennwort\n\n202600010002,x\n", "li.wei").faults());
-        assertThrows(PartRefusal.class, () -> users.add(order("202600010002", null, null)));
+        assertThrows(ServiceException.class, () -> users.add(order("202600010002", null, null)));
         assertEquals(0, users.list("", false, "", 5).total());
 
         bring("账号,初始密码,用户组\n202600010003,Maple-77x,students\n", "li.wei");

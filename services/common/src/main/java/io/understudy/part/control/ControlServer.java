@@ -1,4 +1,4 @@
-package io.understudy.part.rest;
+package io.understudy.part.control;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -26,16 +26,16 @@ import java.util.concurrent.TimeUnit;
  * a file that only this host's node can read says where, and the key without which nobody is
  * answered.
  */
-public final class PartServer implements Closeable {
+public final class ControlServer implements Closeable {
 
-    private static final System.Logger LOG = System.getLogger(PartServer.class.getName());
+    private static final System.Logger LOG = System.getLogger(ControlServer.class.getName());
     private static final int THREADS = 3;
     private static final int WAITING = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
     private final ThreadPoolExecutor threads;
-    private final PartRoutes routes;
+    private final ControlRoutes routes;
     private final byte[] key;
     private final Path told;
 
@@ -45,7 +45,7 @@ public final class PartServer implements Closeable {
      * @param told the file that says where
      * @param name of the threads
      */
-    public PartServer(Path told, String name, PartRoutes routes) throws IOException {
+    public ControlServer(Path told, String name, ControlRoutes routes) throws IOException {
         this.told = told;
         this.routes = routes;
         byte[] random = new byte[32];
@@ -93,7 +93,7 @@ public final class PartServer implements Closeable {
             }
             try {
                 send(exchange, 200, work(exchange));
-            } catch (PartRefusal e) {
+            } catch (ServiceException e) {
                 refuse(exchange, e);
             } catch (SQLException e) {
                 // Further lines may quote a row with its password.
@@ -109,7 +109,7 @@ public final class PartServer implements Closeable {
         }
     }
 
-    private static PartRefusal away(SQLException e) {
+    private static ServiceException away(SQLException e) {
         String state = String.valueOf(e.getSQLState());
         String why =
                 state.equals("57014")
@@ -117,23 +117,23 @@ public final class PartServer implements Closeable {
                         : state.matches("(08|25|57P).*")
                                 ? "part-database-away"
                                 : "part-database-refuses";
-        return new PartRefusal(PartRefusal.Kind.PART_SILENT, why);
+        return new ServiceException(ServiceException.Kind.PART_SILENT, why);
     }
 
-    private Object work(HttpExchange exchange) throws IOException, SQLException, PartRefusal {
+    private Object work(HttpExchange exchange) throws IOException, SQLException, ServiceException {
         String[] path = exchange.getRequestURI().getRawPath().substring(1).split("/", 2);
-        PartRoutes.Route route =
+        ControlRoutes.Route route =
                 routes.route(exchange.getRequestMethod(), path[0])
                         .orElseThrow(
                                 () ->
-                                        new PartRefusal(
-                                                PartRefusal.Kind.NOT_FOUND,
+                                        new ServiceException(
+                                                ServiceException.Kind.NOT_FOUND,
                                                 "part-nothing-at",
                                                 path[0]));
-        return route.answer(Inquiry.of(exchange, path.length > 1 ? path[1] : ""));
+        return route.answer(ControlRequest.of(exchange, path.length > 1 ? path[1] : ""));
     }
 
-    private static void refuse(HttpExchange exchange, PartRefusal refusal) throws IOException {
+    private static void refuse(HttpExchange exchange, ServiceException refusal) throws IOException {
         send(
                 exchange,
                 refusal.kind().status(),

@@ -1,4 +1,4 @@
-package io.understudy.part.rest;
+package io.understudy.part.control;
 
 import io.understudy.part.view.SheetFault;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A part refuses what was asked; nothing was changed. People read the reason in their language: the
  * console has its text.
  */
-public final class PartRefusal extends Exception {
+public final class ServiceException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
@@ -43,11 +43,11 @@ public final class PartRefusal extends Exception {
      * @param key of its text among the phrases of the console
      * @param values for {@code {0}}, {@code {1}} and so on
      */
-    public PartRefusal(Kind kind, String key, Object... values) {
+    public ServiceException(Kind kind, String key, Object... values) {
         this(kind, key, Stream.of(values).map(String::valueOf).toList(), List.of());
     }
 
-    private PartRefusal(Kind kind, String key, List<String> values, List<SheetFault> faults) {
+    private ServiceException(Kind kind, String key, List<String> values, List<SheetFault> faults) {
         super(values.isEmpty() ? key : key + " " + values);
         this.kind = kind;
         this.key = key;
@@ -60,11 +60,11 @@ public final class PartRefusal extends Exception {
      *
      * @param mend what to write in place of the first fault
      */
-    public static PartRefusal of(List<SheetFault> faults, String mend) {
+    public static ServiceException of(List<SheetFault> faults, String mend) {
         SheetFault first = faults.get(0);
         String value = first.value().isEmpty() ? "" : " '" + first.value() + "'";
         String words = "'" + first.field() + "'" + value + " cannot be taken: " + mend;
-        return new PartRefusal(Kind.MALFORMED_REQUEST, words, List.of(), faults);
+        return new ServiceException(Kind.MALFORMED_REQUEST, words, List.of(), faults);
     }
 
     public Kind kind() {

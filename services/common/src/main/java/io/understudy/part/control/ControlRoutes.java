@@ -1,14 +1,14 @@
-package io.understudy.part.rest;
+package io.understudy.part.control;
 
 import java.sql.SQLException;
 import java.util.Optional;
 
 /** The questions that a part answers, by method and first word of the path. */
-public interface PartRoutes {
+public interface ControlRoutes {
 
     /** Answers one inquiry with something that becomes JSON, or with a text. */
     interface Route {
-        Object answer(Inquiry inquiry) throws SQLException, PartRefusal;
+        Object answer(ControlRequest inquiry) throws SQLException, ServiceException;
     }
 
     /** Returns who answers; empty if there is no such question. */

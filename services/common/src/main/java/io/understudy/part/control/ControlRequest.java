@@ -1,4 +1,4 @@
-package io.understudy.part.rest;
+package io.understudy.part.control;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,17 +17,18 @@ import java.util.Optional;
  *
  * @param name what stands behind the route: a user, a number; empty for none
  */
-public record Inquiry(String name, Map<String, String> query, byte[] body) {
+public record ControlRequest(String name, Map<String, String> query, byte[] body) {
 
     private static final int LARGEST = 16 << 20;
     private static final int USUAL_LIMIT = 50;
     private static final int LARGEST_LIMIT = 500;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static Inquiry of(HttpExchange exchange, String name) throws IOException, PartRefusal {
+    static ControlRequest of(HttpExchange exchange, String name)
+            throws IOException, ServiceException {
         byte[] body = exchange.getRequestBody().readNBytes(LARGEST + 1);
         if (body.length > LARGEST) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "part-file-large");
+            throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "part-file-large");
         }
         Map<String, String> query = new HashMap<>();
         String raw = exchange.getRequestURI().getRawQuery();
@@ -37,13 +38,13 @@ public record Inquiry(String name, Map<String, String> query, byte[] body) {
                 query.put(pair.substring(0, equals), decoded(pair.substring(equals + 1)));
             }
         }
-        return new Inquiry(decoded(name), query, body);
+        return new ControlRequest(decoded(name), query, body);
     }
 
-    private static String decoded(String text) throws PartRefusal {
+    private static String decoded(String text) throws ServiceException {
         String decoded = URLDecoder.decode(text, StandardCharsets.UTF_8);
         if (decoded.indexOf('\0') >= 0) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "part-zero-sign");
+            throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "part-zero-sign");
         }
         return decoded;
     }
@@ -66,36 +67,37 @@ public record Inquiry(String name, Map<String, String> query, byte[] body) {
     }
 
     /** Returns the name as a number. */
-    public long number() throws PartRefusal {
+    public long number() throws ServiceException {
         if (!name.matches("\\d{1,18}")) {
-            throw new PartRefusal(PartRefusal.Kind.NOT_FOUND, "part-no-number", name);
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "part-no-number", name);
         }
         return Long.parseLong(name);
     }
 
     /** Returns a body that names attributes with their values; at least one. */
-    public Map<String, String> words() throws PartRefusal {
+    public Map<String, String> words() throws ServiceException {
         Map<String, String> words = new HashMap<>();
         for (Map.Entry<String, JsonNode> word : as(ObjectNode.class).properties()) {
             words.put(word.getKey(), word.getValue().asText());
         }
         if (words.isEmpty()) {
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "part-body-empty");
+            throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "part-body-empty");
         }
         return words;
     }
 
     /** Returns the body, read as JSON. */
-    public <T> T as(Class<T> type) throws PartRefusal {
+    public <T> T as(Class<T> type) throws ServiceException {
         try {
             return Optional.ofNullable(JSON.readValue(body, type))
                     .orElseThrow(
                             () ->
-                                    new PartRefusal(
-                                            PartRefusal.Kind.MALFORMED_REQUEST, "part-body-wrong"));
+                                    new ServiceException(
+                                            ServiceException.Kind.MALFORMED_REQUEST,
+                                            "part-body-wrong"));
         } catch (JsonProcessingException e) {
             // Its own message may quote a secret.
-            throw new PartRefusal(PartRefusal.Kind.MALFORMED_REQUEST, "part-body-wrong");
+            throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "part-body-wrong");
         } catch (IOException e) {
             throw new IllegalStateException("memory can be read", e);
         }
