@@ -38,7 +38,9 @@ public final class Texts {
                     "/io/understudy/web/licences/texts",
                     "/io/understudy/web/presence/texts",
                     "/io/understudy/web/services/texts",
-                    "/io/understudy/web/backup/texts");
+                    "/io/understudy/web/backup/texts",
+                    "/io/understudy/web/navigation/texts",
+                    "/io/understudy/web/dashboard/texts");
 
     private static final Map<String, Map<String, String>> ALL = loadAll();
 
