@@ -170,7 +170,7 @@ final class PeerProbe {
     static <T> Finding<T> await(NodeName peer, CompletionStage<T> stage) {
         try {
             T value = stage.toCompletableFuture().get();
-            return value == null ? Finding.none(peer + " said nothing.") : Finding.of(value);
+            return value == null ? Finding.none(peer + " did not answer.") : Finding.of(value);
         } catch (ExecutionException e) {
             return Finding.none(String.valueOf(e.getCause().getMessage()));
         } catch (InterruptedException e) {

@@ -42,7 +42,7 @@ public final class Preflight implements AutoCloseable {
     private static final int AT_A_TIME = 2;
 
     private static final String UNKNOWN =
-            "%s knows no cold databases of %s; it may not have the newest configuration yet.";
+            "%s has no cold databases of %s; it may not have the newest configuration yet.";
 
     private final NodeAccess access;
     private final NodeName self;
@@ -172,7 +172,8 @@ public final class Preflight implements AutoCloseable {
         }
         // Threads that answer members also answer for leases: these questions never take them all.
         if (!busy.tryAcquire()) {
-            throw new PeerRefusal(self + " answers other preflights now; try again in a minute.");
+            throw new PeerRefusal(
+                    self + " is busy with other preflight checks; try again in a minute.");
         }
         try {
             return answer(request.from(), question);

@@ -58,7 +58,7 @@ final class SchemaTrial implements AutoCloseable {
     private static final int MOST_BYTES = 64 * 1024 * 1024;
 
     private static final String UNKNOWN =
-            "%s knows no database %s of %s; it may not have the newest configuration yet.";
+            "%s has no database %s of %s; it may not have the newest configuration yet.";
 
     private final NodeAccess access;
     private final EngineSource source;
@@ -161,14 +161,14 @@ final class SchemaTrial implements AutoCloseable {
                 return new String(in.readAllBytes(), StandardCharsets.UTF_8);
             }
             if (kind != SCHEMA) {
-                return from + " gave no schema of " + database.name() + ".";
+                return from + " returned no schema for " + database.name() + ".";
             }
             take(database, in);
             return "";
         } catch (EngineException e) {
             return told(e);
         } catch (IOException e) {
-            return from + " was cut off while it gave the schema: " + e.getMessage();
+            return from + " was interrupted while sending the schema: " + e.getMessage();
         }
     }
 

@@ -154,7 +154,7 @@ public class CopyManager implements CopyControl {
             beats++;
         } catch (RuntimeException e) {
             // The executor would not call again.
-            LOG.log(System.Logger.Level.ERROR, "the regular look at copies failed", e);
+            LOG.log(System.Logger.Level.ERROR, "the periodic backup check failed", e);
         }
     }
 
@@ -188,7 +188,10 @@ public class CopyManager implements CopyControl {
         } catch (IOException e) {
             if (!trouble.equals(e.getMessage())) {
                 trouble = String.valueOf(e.getMessage());
-                LOG.log(System.Logger.Level.ERROR, "cold copies cannot begin: " + trouble, e);
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "cold-standby backups cannot start: " + trouble,
+                        e);
             }
             return false;
         }

@@ -60,7 +60,7 @@ final class CopyViews {
         try {
             return record.of(instance, database).moment();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "it cannot be read what was restored", e);
+            LOG.log(System.Logger.Level.WARNING, "the restore state cannot be read", e);
             return Optional.empty();
         }
     }

@@ -70,7 +70,7 @@ final class Jobs {
         } catch (BatchRuntimeException e) {
             LOG.log(
                     System.Logger.Level.INFO,
-                    "job {0}, execution {1} begins anew: {2}",
+                    "job {0}, execution {1} restarts: {2}",
                     job.file,
                     before,
                     e.getMessage());

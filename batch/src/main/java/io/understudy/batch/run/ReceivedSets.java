@@ -145,7 +145,7 @@ final class ReceivedSets implements Acceptance {
                 }
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "sets of " + cold + " cannot be looked at", e);
+            LOG.log(System.Logger.Level.WARNING, "sets of " + cold + " cannot be listed", e);
         }
     }
 

@@ -141,7 +141,7 @@ record RunRequests(NodeAccess node, CopyParts parts) {
                     }
                 }
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "sets cannot be looked at", e);
+                LOG.log(System.Logger.Level.WARNING, "sets cannot be listed", e);
             }
         }
         Phrase what =

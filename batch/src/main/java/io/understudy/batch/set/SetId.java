@@ -36,7 +36,7 @@ public record SetId(@JsonValue String text) implements Comparable<SetId> {
     public SetId {
         if (!isValid(text)) {
             throw new IllegalArgumentException(
-                    "no name of a set: it is written like 20261218T040000123Z-alpha-7f3a");
+                    "not a backup set name: expected one like 20261218T040000123Z-alpha-7f3a");
         }
     }
 

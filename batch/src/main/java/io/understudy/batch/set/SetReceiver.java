@@ -53,7 +53,7 @@ public final class SetReceiver implements Closeable {
             return set.readBegun(seal).equals(new SetDirectory.Begun(origin, true));
         } catch (SetException e) {
             System.getLogger(SetReceiver.class.getName())
-                    .log(System.Logger.Level.INFO, "{0} begins anew: {1}", set, e.getMessage());
+                    .log(System.Logger.Level.INFO, "{0} restarts: {1}", set, e.getMessage());
             return false;
         }
     }

@@ -85,7 +85,7 @@ public final class NodeRuntime implements AutoCloseable {
 
     private void guardLost() {
         unrequestedStop = true;
-        alarm("the guard of this node is gone: it hands over and ends; start it anew");
+        alarm("the guard of this node is gone: it hands over and ends; restart it");
         Recoveries present = recoveries;
         if (present != null) {
             present.stop(true, "guard lost");

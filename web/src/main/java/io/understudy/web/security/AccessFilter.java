@@ -85,7 +85,7 @@ public class AccessFilter implements ContainerRequestFilter, ContainerResponseFi
             return LEAST;
         }
         Needs needs = method.getAnnotation(Needs.class);
-        return needs == null ? "nothing that anybody has" : needs.value();
+        return needs == null ? "a permission that no role has" : needs.value();
     }
 
     private record Known(Caller caller, boolean secure) implements SecurityContext {

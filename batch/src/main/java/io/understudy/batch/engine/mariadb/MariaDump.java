@@ -83,7 +83,7 @@ final class MariaDump implements Dump {
         List<String> grants = MariaRights.toSee(session, database);
         if (!grants.isEmpty()) {
             lacks.add(
-                    "what the copies' user may not see where it was backed up (%s)"
+                    "objects that the backup user cannot see on the source (%s)"
                             .formatted(String.join(" ", grants)));
         }
         return lacks;

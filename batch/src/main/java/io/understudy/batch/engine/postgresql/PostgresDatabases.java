@@ -181,7 +181,7 @@ final class PostgresDatabases {
                 session.rollback(before);
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "the restored database '" + old + "' belongs to the user of the copies",
+                        "the restored database '" + old + "' belongs to the backup user",
                         e);
             }
         }

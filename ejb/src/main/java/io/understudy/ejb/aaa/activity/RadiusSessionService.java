@@ -86,6 +86,6 @@ public class RadiusSessionService {
                 return new SessionAnswer(answer.get().outcome().name(), answer.get().words());
             }
         }
-        return new SessionAnswer(ChangeOutcome.LATE.name(), "no server has carried it out");
+        return new SessionAnswer(ChangeOutcome.LATE.name(), "no server executed the request");
     }
 }

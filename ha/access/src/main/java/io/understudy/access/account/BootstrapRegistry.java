@@ -37,7 +37,7 @@ public final class BootstrapRegistry {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The accounts that were made before others joined cannot be read: " + file,
+                    "The accounts created before other members joined cannot be read: " + file,
                     e);
             return AccountRegistry.EMPTY;
         }
@@ -90,8 +90,8 @@ public final class BootstrapRegistry {
                         System.Logger.Level.WARNING,
                         "Remove "
                                 + file
-                                + " before this node starts again: it would bring back accounts"
-                                + " that are removed until then",
+                                + " before this node starts again: it would restore accounts"
+                                + " that have been removed since",
                         e);
             }
         }

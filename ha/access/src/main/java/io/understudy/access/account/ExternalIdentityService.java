@@ -431,7 +431,7 @@ public final class ExternalIdentityService implements SignInSettings {
                 }
                 due.remove(account);
             } catch (RefusedException later) {
-                LOG.log(System.Logger.Level.DEBUG, "groups are looked at later", later);
+                LOG.log(System.Logger.Level.DEBUG, "the group check is postponed", later);
                 return;
             }
         }

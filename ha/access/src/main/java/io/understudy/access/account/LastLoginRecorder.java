@@ -47,7 +47,7 @@ final class LastLoginRecorder {
             repository.change("understudy", registry -> seen(registry, noted));
             noted.forEach(days::remove);
         } catch (RefusedException later) {
-            LOG.log(System.Logger.Level.DEBUG, "who was here is told later", later);
+            LOG.log(System.Logger.Level.DEBUG, "recording last sign-ins is postponed", later);
         }
     }
 

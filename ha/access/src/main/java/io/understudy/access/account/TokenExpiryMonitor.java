@@ -44,7 +44,7 @@ record TokenExpiryMonitor(
         try {
             repository.change("understudy", registry -> markWarned(registry, now, due));
         } catch (RefusedException later) {
-            LOG.log(System.Logger.Level.DEBUG, "ends of tokens are told later", later);
+            LOG.log(System.Logger.Level.DEBUG, "token expiry alerts are postponed", later);
             return;
         }
         due.forEach(

@@ -98,7 +98,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
         } catch (IOException e) {
             if (!failing) {
                 failing = true;
-                LOG.log(System.Logger.Level.ERROR, "the audit cannot be written", e);
+                LOG.log(System.Logger.Level.ERROR, "the audit log cannot be written", e);
                 events.accept("AUDIT_FAILED", Map.of("why", String.valueOf(e.getMessage())));
             }
         }

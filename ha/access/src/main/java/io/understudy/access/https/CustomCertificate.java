@@ -99,7 +99,7 @@ record CustomCertificate(PrivateKey key, List<X509Certificate> chain) {
         }
         if (all.isEmpty()) {
             throw new IOException(
-                    "the key in %s belongs to none of the certificates in %s: put the files of one order there"
+                    "the key in %s belongs to none of the certificates in %s: use the key and certificate that belong together"
                             .formatted(files.keys().get(0).file().getFileName(), place));
         }
         return all;
@@ -182,16 +182,16 @@ record CustomCertificate(PrivateKey key, List<X509Certificate> chain) {
         String kind = own.getPublicKey().getAlgorithm();
         if (!ALGORITHMS.contains(kind)) {
             throw new IOException(
-                    "its key is of the kind %s, which browsers do not take: order one with a key of the kind EC (P-256) or RSA"
+                    "its key is of type %s, which browsers do not accept: order one with an EC (P-256) or RSA key"
                             .formatted(kind));
         }
         Validity validity = CertificateNames.validity(own);
         if (now.isAfter(validity.to())) {
-            throw new IOException("it ended at " + validity.to() + ": order a new one");
+            throw new IOException("it expired at " + validity.to() + ": order a new one");
         }
         if (!hasBegun(now)) {
             throw new IOException(
-                    "it begins at %s, and this host's clock shows %s: set the clock, or wait"
+                    "it is not valid before %s, and this host's clock shows %s: set the clock, or wait"
                             .formatted(validity.from(), now));
         }
         Optional<Phrase> problem = ServerCertificateRules.problem(chain, now);
@@ -201,7 +201,7 @@ record CustomCertificate(PrivateKey key, List<X509Certificate> chain) {
         ConsoleNames names = CertificateNames.of(own);
         if (names.hosts().isEmpty() && names.addresses().isEmpty()) {
             throw new IOException(
-                    "it has no alternative names, without which no browser takes it: order one"
+                    "it has no subject alternative names, which browsers require: order one"
                             + " with the names that clients use");
         }
     }

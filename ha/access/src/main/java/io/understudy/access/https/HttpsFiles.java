@@ -156,7 +156,7 @@ final class HttpsFiles {
         } catch (NoSuchFileException none) {
             return Optional.empty();
         } catch (IOException | GeneralSecurityException e) {
-            LOG.log(System.Logger.Level.WARNING, "The authority cannot be read: " + file, e);
+            LOG.log(System.Logger.Level.WARNING, "The CA cannot be read: " + file, e);
             return Optional.empty();
         }
     }

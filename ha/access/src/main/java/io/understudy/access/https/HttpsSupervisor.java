@@ -237,8 +237,8 @@ public final class HttpsSupervisor implements AutoCloseable {
             Optional<byte[]> own = files.authorityKey();
             if (own.isEmpty()) {
                 throw new IOException(
-                        "the key of the console authority was sealed with an earlier secret of the"
-                                + " cluster, and this node never had it: start the other node once",
+                        "the key of the console CA was encrypted with an earlier cluster"
+                                + " secret that this node never had: start the other node once",
                         e);
             }
             return shared.keep(ConsoleAuthority.of(kept.authority(), own.get()), kept.hosts());
@@ -327,7 +327,7 @@ public final class HttpsSupervisor implements AutoCloseable {
         long deadline = node.nanos().getAsLong() + OPEN_LIMIT.toNanos();
         while (!shows(here, certificate)) {
             if (node.nanos().getAsLong() > deadline) {
-                throw new IOException("the port does not show this node's certificate");
+                throw new IOException("the port does not present this node's certificate");
             }
             if (ended.await(OPEN_PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
                 return;

@@ -84,7 +84,7 @@ record PemFiles(List<X509Certificate> certificates, List<Key> keys) {
         String kind = block.label();
         if (block.isEncrypted()) {
             throw new IOException(
-                    "the key in %1$s has a password, which nobody types at a start: install it with understudy certificates install, or run openssl pkey -in %1$s -out %1$s.open, and remove the old one"
+                    "the key in %1$s has a password, which cannot be entered at startup: install it with understudy certificates install, or run openssl pkey -in %1$s -out %1$s.open, and remove the old one"
                             .formatted(file));
         }
         byte[] encoded;

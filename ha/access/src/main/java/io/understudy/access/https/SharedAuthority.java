@@ -79,7 +79,7 @@ final class SharedAuthority {
         try {
             return read(document).authority();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("The console authority cannot be read", e);
+            throw new IllegalStateException("The console CA cannot be read", e);
         }
     }
 
@@ -143,8 +143,7 @@ final class SharedAuthority {
             return PeerJson.read(document.text().getBytes(StandardCharsets.UTF_8), Kept.class);
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "The console authority cannot be read; do all members run the same version?",
-                    e);
+                    "The console CA cannot be read; do all members run the same version?", e);
         }
     }
 }

@@ -91,15 +91,15 @@ final class AlertKeys {
         AlertSettings usual = AlertSettings.NONE;
         return new AlertSettings(
                 keys.or("language", LANGUAGE, usual.language(), s -> s.language())
-                        .describe("in which people are told"),
+                        .describe("the language of alert messages"),
                 keys.or("repeat-alarms", REPEAT, usual.repeatAlarms(), s -> s.repeatAlarms())
-                        .describe("after how long an alarm that lasts is told again"),
+                        .describe("how often an ongoing alarm is sent again"),
                 keys.or("repeat-warnings", REPEAT, usual.repeatWarnings(), s -> s.repeatWarnings())
-                        .describe("the same of a warning"),
+                        .describe("the same for a warning"),
                 keys.or("destinations", destinations, List.of(), s -> s.destinations())
-                        .describe("who is told"),
+                        .describe("where alerts are sent"),
                 keys.optional("agent", AGENT, s -> s.agent())
-                        .describe("none", "answers questions by SNMP on each node"));
+                        .describe("none", "answers SNMP queries on each node"));
     }
 
     static AlertDestination destination(Keys<AlertDestination> keys) {
@@ -108,18 +108,18 @@ final class AlertKeys {
                         .describe("unique among the destinations");
         Channel channel =
                 keys.required("kind", CHANNEL, Channel.MAIL, d -> d.channel())
-                        .describe("how it is reached");
+                        .describe("the delivery method");
         boolean machine = channel == Channel.SNMP || channel == Channel.SYSLOG;
         Urgency from =
                 keys.or("from", URGENCY, machine ? Urgency.INFO : Urgency.WARNING, d -> d.from())
                         .describe(
                                 "`warning`; `info` with `snmp` and `syslog`",
-                                "what is less grave is not told");
+                                "the minimum severity that is sent");
         boolean events =
                 keys.or("events", ValueType.FLAG, machine, d -> d.events())
                         .describe(
                                 "`false`; `true` with `snmp` and `syslog`",
-                                "every event, too, beside what is the matter");
+                                "also send every event, not only alerts");
         return switch (channel) {
             case SNMP ->
                     new AlertDestination(
@@ -130,8 +130,7 @@ final class AlertKeys {
                             address(keys, "10.0.0.9:162"),
                             keys.or("inform", ValueType.FLAG, true, d -> d.confirmed())
                                     .describe(
-                                            "`snmp`: informs, which are confirmed, in place of"
-                                                    + " traps"),
+                                            "`snmp`: informs, which are acknowledged, instead of traps"),
                             Optional.of(access(keys, d -> d.snmp().orElseThrow())),
                             Optional.empty(),
                             "",
@@ -144,7 +143,7 @@ final class AlertKeys {
                             events,
                             address(keys, "10.0.0.9:514"),
                             keys.or("tcp", ValueType.FLAG, false, d -> d.confirmed())
-                                    .describe("`syslog`: by TCP in place of UDP"),
+                                    .describe("`syslog`: TCP instead of UDP"),
                             Optional.empty(),
                             Optional.empty(),
                             "",
@@ -198,7 +197,7 @@ final class AlertKeys {
                                 SECURITY,
                                 MailSecurity.STARTTLS,
                                 d -> d.mail().orElseThrow().security())
-                        .describe("`mail`: how the server is spoken to"),
+                        .describe("`mail`: the connection security"),
                 keys.rare("user", USER, "", d -> d.mail().orElseThrow().user())
                         .describe("`mail`: the account at the server, if it asks for one"),
                 keys.rare("password", SECRET, "", d -> d.mail().orElseThrow().password())
@@ -208,13 +207,13 @@ final class AlertKeys {
                                 MAILBOX,
                                 "understudy@example.org",
                                 d -> d.mail().orElseThrow().sender())
-                        .describe("`mail`: from whom it comes"),
+                        .describe("`mail`: the sender"),
                 keys.required(
                                 "to",
                                 MAILBOXES,
                                 List.of("admin@example.org"),
                                 d -> d.mail().orElseThrow().to())
-                        .describe("`mail`: who gets it"));
+                        .describe("`mail`: the recipients"));
     }
 
     static AgentSettings agent(Keys<AgentSettings> keys) {
@@ -230,8 +229,9 @@ final class AlertKeys {
                 keys.or("version", VERSION, Version.V3, r -> of.apply(r).version())
                         .describe("of SNMP"),
                 keys.rare("community", SECRET, "", r -> of.apply(r).community())
-                        .describe("`v2c`: what both sides know"),
-                keys.rare("user", USER, "", r -> of.apply(r).user()).describe("`v3`: who it is"),
+                        .describe("`v2c`: the community string"),
+                keys.rare("user", USER, "", r -> of.apply(r).user())
+                        .describe("`v3`: the user name"),
                 keys.rare(
                                 "authentication",
                                 AUTHENTICATION,
@@ -239,11 +239,11 @@ final class AlertKeys {
                                 r -> of.apply(r).authentication())
                         .describe("`v3`: how messages are signed"),
                 keys.rare("password", PASSWORD, "", r -> of.apply(r).password())
-                        .describe("`v3`: for that"),
+                        .describe("`v3`: the password for it"),
                 keys.rare("privacy", PRIVACY, Privacy.AES, r -> of.apply(r).privacy())
                         .describe("`v3`: how messages are encrypted"),
                 keys.rare("privacy-password", PASSWORD, "", r -> of.apply(r).privacyPassword())
-                        .describe("`v3`: for that"));
+                        .describe("`v3`: the password for it"));
     }
 
     private static boolean isHostPort(String text) {

@@ -142,8 +142,8 @@ final class AlertDispatcher {
             LOG.log(
                     System.Logger.Level.INFO,
                     due
-                            ? "this node tells the destinations of notices from now on"
-                            : "another node tells the destinations of notices from now on");
+                            ? "this node sends the alerts from now on"
+                            : "another node sends the alerts from now on");
         }
         if (tells) {
             read(wanted);
@@ -254,7 +254,7 @@ final class AlertDispatcher {
         try {
             thread.execute(work);
         } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "told something while this node ends", e);
+            LOG.log(System.Logger.Level.DEBUG, "a message arrived while this node stops", e);
         }
     }
 

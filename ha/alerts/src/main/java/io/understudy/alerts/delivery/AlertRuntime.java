@@ -234,8 +234,8 @@ public final class AlertRuntime implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "What was told cannot be kept in {0} ({1}): after a stop of all nodes it may"
-                            + " be told again.",
+                    "The alert history cannot be saved in {0} ({1}): alerts may be sent"
+                            + " again after all nodes have stopped.",
                     file,
                     e.getMessage());
         }
@@ -249,7 +249,7 @@ public final class AlertRuntime implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0} cannot be read ({1}): notices begin anew",
+                    "{0} cannot be read ({1}): the alert history starts empty",
                     file,
                     e.getMessage());
             return Optional.empty();
@@ -267,7 +267,7 @@ public final class AlertRuntime implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
-            LOG.log(System.Logger.Level.DEBUG, "the last word on notices was not heard", e);
+            LOG.log(System.Logger.Level.DEBUG, "the final alert state was not delivered", e);
         }
         thread.shutdownNow();
         agent.close();

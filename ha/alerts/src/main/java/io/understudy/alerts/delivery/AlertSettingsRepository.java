@@ -63,8 +63,8 @@ final class AlertSettingsRepository {
         if (opened.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Who gets notices was kept with a former secret of the nodes: nobody is told"
-                            + " anything until it is entered anew.");
+                    "The alert destinations were encrypted with an earlier secret of the"
+                            + " nodes: no alerts are sent until they are entered again.");
             return AlertSettings.NONE;
         }
         try {
@@ -76,10 +76,10 @@ final class AlertSettingsRepository {
             }
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "the settings of notices cannot be read by this version: {0}",
+                    "the alert settings cannot be read by this version: {0}",
                     checked.problems());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the settings of notices cannot be read", e);
+            LOG.log(System.Logger.Level.ERROR, "the alert settings cannot be read", e);
         }
         return AlertSettings.NONE;
     }

@@ -75,8 +75,8 @@ final class SnmpAgentSupervisor implements AutoCloseable {
             logged = why;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Nothing answers managers by SNMP at {0}, UDP port {1}: {2}. It is tried again"
-                            + " each minute.",
+                    "The SNMP agent cannot listen at {0}, UDP port {1}: {2}. It is tried"
+                            + " again each minute.",
                     address,
                     Integer.toString(wanted.port()),
                     why);

@@ -45,7 +45,7 @@ record FormerDocuments(Path directory, int most, Consumer<String> alarm) {
                             + directory
                             + " ("
                             + e.getMessage()
-                            + "). Make room if you may want to go back to it.");
+                            + "). Free disk space if you may need to roll back to it.");
         }
     }
 
@@ -65,7 +65,8 @@ record FormerDocuments(Path directory, int most, Consumer<String> alarm) {
                             + directory
                             + " cannot all be read ("
                             + e.getMessage()
-                            + "). Delete the damaged file; what is in force is not touched.");
+                            + "). Delete the damaged file; the current configuration is not"
+                            + " affected.");
         }
         all.sort(Comparator.comparing(Document::version));
         return all;

@@ -246,7 +246,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
                             + file
                             + " ("
                             + e.getMessage()
-                            + "). Make room; it is in force here until this member restarts.");
+                            + "). Free disk space; it applies here until this member restarts.");
         }
         Optional<Document> before = current;
         current = Optional.of(next);
@@ -268,7 +268,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
                             + file
                             + " is damaged and was set aside as "
                             + aside
-                            + ". It is learned again from the other members.");
+                            + ". It is fetched again from the other members.");
             return Optional.empty();
         }
     }

@@ -225,8 +225,8 @@ public final class EventLog implements AutoCloseable {
             if (!overflowed) {
                 overflowed = true;
                 String why =
-                        "Events cannot be written to the disk of %s (%s). Make room; it is tried"
-                                + " again until then.";
+                        "Events cannot be written to the disk of %s (%s). Free disk space;"
+                                + " the write is retried.";
                 alarm.accept(why.formatted(self, e.getMessage()));
             }
             writing.runAfter(RETRY, this::follow);

@@ -105,8 +105,8 @@ final class OwnEvents {
             queue.add(queued);
         } catch (IOException e) {
             String why =
-                    "Events cannot be written to the disk of %s (%s); they are lost if it stops"
-                            + " before a majority has them. Make room.";
+                    "Events cannot be written to the disk of %s (%s); they are lost if it"
+                            + " stops before a majority has them. Free disk space.";
             alarm.accept(why.formatted(self, e.getMessage()));
         }
         gather();

@@ -145,8 +145,8 @@ final class Datagrams implements AutoCloseable {
             if (!missing) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "No beats by the direct link: {0} port {1} cannot be bound ({2}). It is"
-                                + " tried again; look at node.direct-address and the interface.",
+                        "No heartbeats on the direct link: {0} port {1} cannot be bound"
+                                + " ({2}). Retrying; check node.direct-address and the interface.",
                         address,
                         Integer.toString(node.peerPort()),
                         e.getMessage());

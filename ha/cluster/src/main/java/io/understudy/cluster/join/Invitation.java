@@ -133,7 +133,7 @@ public final class Invitation implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,
-                    "Somebody at " + plain.getRemoteSocketAddress() + " did not join",
+                    "The host at " + plain.getRemoteSocketAddress() + " did not join",
                     e);
             pause();
         }
@@ -151,7 +151,7 @@ public final class Invitation implements AutoCloseable {
         String name = line.hear(Claim.class).name();
         OpenSeat seat = free.stream().filter(s -> s.name().equals(name)).findFirst().orElse(null);
         if (seat == null) {
-            line.say(new Welcome(name + " is not waited for here.", Map.of(), "", List.of()));
+            line.say(new Welcome(name + " is not expected to join here.", Map.of(), "", List.of()));
             return;
         }
         boolean witness = seat.role().equals("witness");

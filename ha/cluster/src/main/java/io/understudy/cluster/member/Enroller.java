@@ -98,7 +98,7 @@ final class Enroller implements AutoCloseable {
                 : Suffrage.barred(
                         "The data directory of "
                                 + node.name()
-                                + " is new: it votes when all other voters have answered it.");
+                                + " is new: it votes when all other voting members have answered it.");
     }
 
     /**
@@ -247,13 +247,13 @@ final class Enroller implements AutoCloseable {
                 enrolment.about().stream().map(NodeName::value).collect(Collectors.joining(", "));
         return switch (enrolment.kind()) {
             case REFUSED ->
-                    "%1$s is known to %2$s with another data directory, and does not vote. If that one is lost, start %1$s once with an empty data directory and --recover; else give it back the one it had."
+                    "%1$s is known to %2$s with another data directory, and does not vote. If that one is lost, start %1$s once with an empty data directory and --recover; otherwise restore its data directory."
                             .formatted(node.name(), names);
             case WAITS_FOR_MEMORY ->
-                    "%1$s and %2$s have lost their data directories, and a third voter alone cannot know all they promised: neither votes. Give one of them back the data directory it had."
+                    "%1$s and %2$s have lost their data directories, and the third voting member alone cannot recover their quorum state: neither votes. Restore the data directory of one of them."
                             .formatted(node.name(), names);
             default ->
-                    "The data directory of %1$s is new: it votes when all other voters have answered it. Start %2$s, or mend the network to it."
+                    "The data directory of %1$s is new: it votes when all other voting members have answered it. Start %2$s, or fix the network to it."
                             .formatted(node.name(), names);
         };
     }

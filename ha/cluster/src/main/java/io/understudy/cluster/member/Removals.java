@@ -63,7 +63,7 @@ public record Removals(ReplicatedConfiguration document, Clock clock) {
                 .filter(removal -> OPEN.stream().noneMatch(path::startsWith))
                 .map(
                         removal ->
-                                "%1$s was removed from the cluster at %2$s by %3$s. To let it take part again, say on a member that runs: understudy node admit %1$s"
+                                "%1$s was removed from the cluster at %2$s by %3$s. To readmit it, run on a running member: understudy node admit %1$s"
                                         .formatted(member, removal.at(), removal.by()));
     }
 

@@ -61,7 +61,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
             Doors.close(plain);
             throw new PeerException(
                     PeerException.Kind.NOT_CONNECTED,
-                    peer + " at " + target + " did not greet" + reason(e) + ".",
+                    peer + " at " + target + " did not complete the handshake" + reason(e) + ".",
                     e);
         } catch (PeerException e) {
             Doors.close(plain);

@@ -96,7 +96,10 @@ final class Doors implements AutoCloseable {
                 visitors.accept(door.accept());
             } catch (IOException e) {
                 if (!closed) {
-                    LOG.log(System.Logger.Level.WARNING, "A member could not be let in", e);
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "A member's connection could not be accepted",
+                            e);
                     rest();
                 }
             }
@@ -124,8 +127,8 @@ final class Doors implements AutoCloseable {
                 told = true;
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "No calls by the direct link: {0} cannot be bound ({1}). It is tried again;"
-                                + " look at node.direct-address and the interface.",
+                        "No calls by the direct link: {0} cannot be bound ({1}). Retrying;"
+                                + " check node.direct-address and the interface.",
                         second.get(),
                         e.getMessage());
             }

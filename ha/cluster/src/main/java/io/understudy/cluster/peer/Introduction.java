@@ -47,10 +47,10 @@ record Introduction(String address, List<String> voters, String version) {
         String sentence(NodeName self) {
             return switch (why) {
                 case MEMBER_ADDRESS_DIFFERS ->
-                        "%s knows %s at %s, not at %s: another member may bear the name. Compare node.name and cluster.members of both node files."
+                        "%s knows %s at %s, not at %s: another member may have the same name. Compare node.name and cluster.members of both node files."
                                 .formatted(self, member, ours, theirs);
                 case MEMBER_VOTERS_DIFFER ->
-                        "The voters of %s are %s, those of %s are %s: write the same cluster.voters in both node files."
+                        "The voting members of %s are %s, those of %s are %s: write the same cluster.voters in both node files."
                                 .formatted(self, ours, member, theirs);
                 case MEMBER_VERSION_REFUSED ->
                         "%s runs %s, %s runs %s: %s"

@@ -143,7 +143,7 @@ public final class Secret {
                         : Optional.empty();
         if (ofNodes.isEmpty() && CUT.matcher(text).matches()) {
             throw new SecretException(
-                    "%s has a line 'nodes' without %d characters behind it. Copy the file from the other node."
+                    "%s has a line 'nodes' without %d characters after it. Copy the file from the other node."
                             .formatted(what, MINIMUM_BYTES));
         }
         byte[] trimmed = bytes(forWitness(text));

@@ -315,7 +315,7 @@ public final class RegisterVoter implements AutoCloseable {
             }
             suffrage.noteFailure();
             throw new NoVoteException(
-                    "The disk of this member does not come to an end with %s.".formatted(name));
+                    "The disk of this member has not finished writing %s.".formatted(name));
         }
 
         @Override

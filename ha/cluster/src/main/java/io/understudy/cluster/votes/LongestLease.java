@@ -112,7 +112,10 @@ final class LongestLease implements AutoCloseable {
         try {
             disk.shorten(longest);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "This voter may wait longer than it must", e);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "This voting member may wait longer than it must",
+                    e);
         }
     }
 

@@ -58,7 +58,8 @@ final class VoteDisk {
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                "{0} is damaged and is made anew. This member votes on leases as soon as both other voters run, else after {1} minutes.",
+                "{0} is damaged and is recreated. This member votes on leases as soon as"
+                        + " both other voting members run, otherwise after {1} minutes.",
                 file,
                 LeaseList.LONGEST.toMinutes());
         return new Content(0, LeaseList.LONGEST.toMillis());

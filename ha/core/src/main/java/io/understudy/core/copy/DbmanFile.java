@@ -96,7 +96,7 @@ public final class DbmanFile {
     public static Import read(String text, List<String> names) {
         if (text.length() > MOST_CHARACTERS) {
             throw new IllegalArgumentException(
-                    "The file has " + text.length() + " characters: that is no dbman.conf.");
+                    "The file has " + text.length() + " characters: it is not a dbman.conf.");
         }
         return new DbmanFile().readAll(text, new ArrayList<>(names));
     }
@@ -120,7 +120,7 @@ public final class DbmanFile {
             server(server, names, databases);
         }
         entries.values()
-                .forEach(e -> leave(e, "has no counterpart that is known; see whether it matters"));
+                .forEach(e -> leave(e, "has no known equivalent; check whether it matters"));
         left.sort((a, b) -> Integer.compare(a.line(), b.line()));
         Map<String, Object> instance = new LinkedHashMap<>();
         instance.put("databases", databases);
@@ -137,18 +137,18 @@ public final class DbmanFile {
             // A line may be all password: only what stands where a key would is repeated.
             Matcher key = KEY.matcher(line);
             String shown = key.lookingAt() ? key.group(1) : "...";
-            left.add(new Left(number, shown, "is no line of the form Key = Value"));
+            left.add(new Left(number, shown, "is not a line of the form Key = Value"));
             return;
         }
         String key = matcher.group(1);
         String bare = Lookalikes.bare(matcher.group(2));
         Entry entry = new Entry(number, key, bare.startsWith("/") ? bare : Lookalikes.plain(bare));
         if (bare.indexOf(UNKNOWN_LETTER) >= 0) {
-            leave(entry, "has letters in an unknown encoding; save the file as UTF-8 first");
+            leave(entry, "has characters in an unknown encoding; save the file as UTF-8 first");
             return;
         }
         if (entries.putIfAbsent(key.toLowerCase(Locale.ROOT), entry) != null) {
-            leave(entry, "is there twice; the first one was taken");
+            leave(entry, "appears twice; the first one was used");
         }
     }
 
@@ -173,7 +173,7 @@ public final class DbmanFile {
                 return Optional.of("%02d:%02d".formatted(hour, minute));
             }
         }
-        leave(entry, "is no time of a day; write schedule: HH:MM under copies");
+        leave(entry, "is not a time of day; write schedule: HH:MM under copies");
         return Optional.empty();
     }
 
@@ -182,7 +182,7 @@ public final class DbmanFile {
         if (entry != null && !entry.value().startsWith("/")) {
             leave(
                     entry,
-                    "is no path of this system; without one, copies are in the data directory");
+                    "is not a path on this system; by default, backups are in the data directory");
             return Optional.empty();
         }
         return Optional.ofNullable(entry).map(Entry::value);
@@ -209,17 +209,17 @@ public final class DbmanFile {
             if (cause != null) {
                 leave(
                         cause,
-                        "is no PostgreSQL and no MariaDB or MySQL, so the databases of server "
+                        "is not PostgreSQL, MariaDB or MySQL, so the databases of server "
                                 + server
-                                + " are not copied; move them to one of these first");
+                                + " are not backed up; move them to one of these first");
             }
             return;
         }
         if (address != null && own.isPresent() && !isHere(address.value(), own.get())) {
             leave(
                     address,
-                    "is a host of its own, so its databases are not copied; make it a node of a"
-                            + " group, or move them to the nodes");
+                    "is a separate host, so its databases are not backed up; make it a node"
+                            + " of a group, or move them to the nodes");
             return;
         }
         for (Map<String, Object> database : found) {

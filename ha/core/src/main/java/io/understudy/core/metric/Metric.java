@@ -11,7 +11,7 @@ public enum Metric {
     REDUNDANT(
             "understudy_redundant",
             "0 or 1",
-            "1: any one voter may be lost and failover still works"),
+            "1: failover still works after the loss of any one voting member"),
     ALONE(
             "understudy_casting_alone",
             "0 or 1",
@@ -52,11 +52,7 @@ public enum Metric {
             "0 or 1",
             "1: the other node could take over now without loss",
             "instance"),
-    IN_SYNC(
-            "understudy_instance_in_sync",
-            "0 or 1",
-            "1: both nodes hold everything acknowledged",
-            "instance"),
+    IN_SYNC("understudy_instance_in_sync", "0 or 1", "1: the standby is in sync", "instance"),
     FAILOVERS(
             "understudy_instance_failovers_total",
             "failovers",
@@ -65,14 +61,14 @@ public enum Metric {
     LAST_OUTAGE(
             "understudy_instance_last_outage_seconds",
             "seconds",
-            "how long nobody served the instance the last time, as this node saw it, to a fifth of"
-                    + " a second; absent before the first",
+            "how long the instance was down the last time, as this node saw it, to a fifth"
+                    + " of a second; absent before the first",
             "instance"),
     LAST_MOVE(
             "understudy_instance_last_move_seconds",
             "seconds",
-            "what the last failover, switchover or fallback took, as the node timed it that took"
-                    + " over; absent before the first",
+            "what the last failover, switchover or failback took, as the node timed it that"
+                    + " took over; absent before the first",
             "instance"),
     LAST_MOVE_PHASE(
             "understudy_instance_last_move_phase_seconds",
@@ -84,14 +80,14 @@ public enum Metric {
     LAG(
             "understudy_replication_lag_bytes",
             "bytes",
-            "how far the copy on that node is behind, where it is known",
+            "how far the replica on that node is behind, where it is known",
             "instance",
             "database",
             "node"),
     RESYNC(
             "understudy_resync_percent",
             "percent",
-            "how much of the copy is done; absent where none is made",
+            "progress of the replica's rebuild; absent if none is running",
             "instance",
             "database",
             "node"),
@@ -101,7 +97,7 @@ public enum Metric {
             "how old the standby's copy of a replicated directory is; absent until it is complete",
             "instance",
             "path"),
-    PEER_HEARD("understudy_peer_heard", "0 or 1", "1: the heartbeat of that member comes", "peer"),
+    PEER_HEARD("understudy_peer_heard", "0 or 1", "1: that member is online", "peer"),
     PEER_SINCE(
             "understudy_peer_contact_seconds",
             "seconds",
@@ -120,7 +116,8 @@ public enum Metric {
     PATH_UP(
             "understudy_path_up",
             "0 or 1",
-            "1: beats come by that network (`main` or `direct`), 0: by the other one only; absent where there is no direct link, or nothing can be said",
+            "1: heartbeats arrive on that network (`main` or `direct`), 0: by the other one"
+                    + " only; absent where there is no direct link, or nothing can be said",
             "peer",
             "path"),
     PATH_RESPONSE(

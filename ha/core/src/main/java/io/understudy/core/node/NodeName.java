@@ -15,7 +15,8 @@ public record NodeName(String value) implements Comparable<NodeName> {
 
     /** What a name must look like, in words, for error messages. */
     private static final String RULE_TEXT =
-            "letters, digits and dashes, first a letter, last a letter or digit, at most 63 characters";
+            "letters, digits and dashes, starting with a letter and ending with a letter or"
+                    + " digit, at most 63 characters";
 
     /**
      * Checks the rule.

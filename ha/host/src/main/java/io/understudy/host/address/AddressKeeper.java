@@ -259,8 +259,8 @@ public final class AddressKeeper {
                 unsettled = String.valueOf(e.getMessage());
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "whether {0} are here once, and behind the host''s own, cannot be seen to:"
-                                + " {1}; look at ''ip address''",
+                        "whether {0} are here once, and behind the host''s own, cannot be"
+                                + " seen to: {1}; check ''ip address''",
                         here,
                         unsettled);
             }

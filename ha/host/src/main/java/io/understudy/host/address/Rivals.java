@@ -92,9 +92,10 @@ final class Rivals {
             LOG.log(
                     System.Logger.Level.WARNING,
                     before
-                            ? "{0} answers for {1}, which is to come here by right; it comes"
-                                    + " when nobody answers, or 1.25 s after it was due"
-                            : "{0} claims {1}, which is here by right; it is announced again",
+                            ? "{0} answers for {1}, which is moving to this node; it is"
+                                    + " assigned when no other host answers, or 1.25 s after it was"
+                                    + " due"
+                            : "{0} claims {1}, which belongs to this node; it is announced again",
                     mac,
                     address);
         }

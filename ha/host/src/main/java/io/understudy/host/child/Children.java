@@ -311,15 +311,15 @@ public final class Children {
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                "process {0} of a former life of this node ({1} of instance {2}) still runs and is"
-                        + " ended",
+                "process {0} of an earlier run of this node ({1} of instance {2}) still"
+                        + " runs and is ended",
                 Long.toString(left.get().pid()),
                 key,
                 instance);
         if (!ProcessTree.kill(left.get())) {
             throw new IOException(
-                    ("process %s (%s of instance %s, left by a former life of this node) cannot"
-                                    + " be killed; end it by hand or restart the host")
+                    ("process %s (%s of instance %s, left by an earlier run of this node)"
+                                    + " cannot be killed; end it by hand or restart the host")
                             .formatted(left.get().pid(), key, instance));
         }
     }

@@ -77,7 +77,7 @@ public final class Registry {
             Files.write(fresh, lines);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "cannot write " + file + ": make room there", e);
+            LOG.log(System.Logger.Level.WARNING, "cannot write " + file + ": free space there", e);
         }
     }
 

@@ -86,7 +86,7 @@ public final class LeasedAddresses implements AddressGate, AutoCloseable {
             pass(moved);
         } catch (IOException e) {
             // The gate goes if it cannot be renewed: it would silence addresses whose leases hold.
-            LOG.log(System.Logger.Level.DEBUG, "the gate is made anew", e);
+            LOG.log(System.Logger.Level.DEBUG, "the packet filter is recreated", e);
             Map<IpAddress, Long> again = new HashMap<>(all);
             again.keySet().removeIf(a -> !told.containsKey(a) && !moved.containsKey(a));
             told.clear();

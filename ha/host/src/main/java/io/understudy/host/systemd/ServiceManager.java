@@ -52,8 +52,8 @@ public final class ServiceManager implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "systemd cannot be told that this member is ready: {0}; give the unit"
-                            + " Type=exec and no WatchdogSec, or mend what is said",
+                    "systemd cannot be notified that this member is ready: {0}; give the"
+                            + " unit Type=exec and no WatchdogSec, or fix the error",
                     e.getMessage());
             return new ServiceManager(new Nobody(), Long.MAX_VALUE);
         }

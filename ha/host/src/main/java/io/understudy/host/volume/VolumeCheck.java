@@ -104,7 +104,7 @@ final class VolumeCheck implements AutoCloseable {
         if (asked && !answered(now)) {
             if (now - begun > patience.toNanos()) {
                 bad(
-                        "a write to " + directory + " does not end; look at the disk",
+                        "a write to " + directory + " does not end; check the disk",
                         state.usedPercent());
             }
             return;

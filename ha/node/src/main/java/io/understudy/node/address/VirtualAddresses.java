@@ -256,7 +256,7 @@ public final class VirtualAddresses {
         List<VirtualAddress> left = await(wanted, false);
         if (!left.isEmpty()) {
             throw new AddressException(
-                    list(left) + " is still on this host; look at 'ip address' and remove it");
+                    list(left) + " is still on this host; check 'ip address' and remove it");
         }
     }
 

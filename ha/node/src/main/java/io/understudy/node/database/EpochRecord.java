@@ -62,7 +62,7 @@ public final class EpochRecord {
             DurableFile.replace(file, (given + "\n").getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw new DatabaseException(
-                    "epoch %s of database '%s' cannot be recorded (%s); free space or mend %s"
+                    "epoch %s of database '%s' cannot be recorded (%s); free space or fix %s"
                             .formatted(given, database, e.getMessage(), file.getParent()),
                     e);
         }

@@ -53,7 +53,7 @@ public record Emergencies(
         CompletionStage<Boolean> any =
                 CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                         .thenApply(all -> asked.stream().anyMatch(CompletableFuture::join));
-        boolean readmitted = await(any, "The voter of " + node.name());
+        boolean readmitted = await(any, "The voting member " + node.name());
         if (!readmitted) {
             throw new RefusedException(
                     ErrorCode.ALREADY_THERE,

@@ -180,7 +180,7 @@ public final class Requests implements Actions {
                             error -> {
                                 LOG.log(
                                         System.Logger.Level.WARNING,
-                                        "{0} could not be told to recover: {1}",
+                                        "{0} could not be asked to recover: {1}",
                                         peer,
                                         error.getMessage());
                                 return null;

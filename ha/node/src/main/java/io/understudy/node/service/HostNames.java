@@ -115,11 +115,10 @@ final class HostNames {
             return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new IOException(
-                    "the name " + host + " leads to no address; write one in its place", e);
+                    "the name " + host + " does not resolve; use an IP address instead", e);
         } catch (TimeoutException e) {
             throw new IOException(
-                    ("no name server has said within %s ms which address %s has; write the"
-                                    + " address in its place")
+                    ("no name server answered within %s ms for %s; use an IP address instead")
                             .formatted(limit.toMillis(), host),
                     e);
         } catch (InterruptedException e) {

@@ -89,8 +89,8 @@ final class OcfBody implements ServiceBody {
         if (found.succeeded() && !group.populated()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "service ''{0}'' ran already, started by somebody else; it is stopped and"
-                            + " started under the lease; do not start it at boot",
+                    "service ''{0}'' was already running outside Understudy; it is stopped"
+                            + " and started under the lease; do not start it at boot",
                     service.name());
         }
         end(asOf, timers.stopLimit());
@@ -145,7 +145,7 @@ final class OcfBody implements ServiceBody {
                     "service ''{0}'': {1}; its processes are killed",
                     service.name(),
                     result.succeeded()
-                            ? "the agent says stopped, but processes live"
+                            ? "the agent reports stopped, but processes are still running"
                             : said("stop", result, own));
             if (!group.kill(KILL_LIMIT)) {
                 throw new IOException(

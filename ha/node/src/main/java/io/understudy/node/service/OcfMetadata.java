@@ -76,10 +76,10 @@ record OcfMetadata(
                 }
             }
         } catch (XMLStreamException e) {
-            throw new IOException("what it says is no XML", e);
+            throw new IOException("its output is not XML", e);
         }
         if (!agent) {
-            throw new IOException("what it says is no description of a resource agent");
+            throw new IOException("its output is not resource agent metadata");
         }
         return new OcfMetadata(parameters, required, actions, timeouts);
     }

@@ -90,8 +90,8 @@ final class ProcessBody implements ServiceBody {
             if (now.get().isDoomed()) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "service ''{0}'' (process {1}) is killed and hangs in the kernel; look at"
-                                + " the disks that it uses",
+                        "service ''{0}'' (process {1}) is killed and hangs in the kernel;"
+                                + " check the disks that it uses",
                         service.name(),
                         Long.toString(now.get().pid()));
             } else if (now.get().isAlive()) {

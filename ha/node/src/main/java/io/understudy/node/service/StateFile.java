@@ -47,7 +47,7 @@ public final class StateFile {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "services are not told who serves: {0} cannot be written ({1})",
+                    "services cannot learn the active node: {0} cannot be written ({1})",
                     file,
                     e.getMessage());
         }

@@ -134,8 +134,8 @@ final class Systemctl {
         SystemdUnit now = show(unit.name(), limit);
         if (now.restarts()) {
             throw new IOException(
-                    ("systemd would start unit %s again without a lease: Restart=%s is stronger"
-                                    + " than %s; take it out of the last of %s, then say 'systemctl"
+                    ("systemd would start unit %s again without a lease: Restart=%s is"
+                                    + " stronger than %s; take it out of the last of %s, then run 'systemctl"
                                     + " daemon-reload'")
                             .formatted(
                                     unit.name(),

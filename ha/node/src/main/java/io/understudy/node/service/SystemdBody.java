@@ -67,12 +67,12 @@ final class SystemdBody implements ServiceBody {
         hold(seen.group());
         if (result.timedOut()) {
             throw new IOException(
-                    "unit %s was not started within %s s; look at 'systemctl status %s'"
+                    "unit %s was not started within %s s; check 'systemctl status %s'"
                             .formatted(unit, timers.startLimit().toSeconds(), unit));
         }
         if (!result.succeeded()) {
             throw new IOException(
-                    "unit %s cannot be started: %s; look at 'systemctl status %s'"
+                    "unit %s cannot be started: %s; check 'systemctl status %s'"
                             .formatted(unit, result.lastLine(), unit));
         }
         if (isHollow()) {

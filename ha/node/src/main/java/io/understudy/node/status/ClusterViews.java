@@ -143,7 +143,7 @@ public record ClusterViews(
                 new Readiness.Check(
                         "lease-store",
                         voters.majority(),
-                        voters.problem().orElse("all voters are in place"));
+                        voters.problem().orElse("all voting members are online"));
         Readiness.Check staying =
                 new Readiness.Check(
                         "not-stopping",

@@ -65,7 +65,8 @@ public final class PartFile {
         Set<String> unknown = new TreeSet<>(properties.stringPropertyNames());
         unknown.removeAll(known);
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException(unknown + " means nothing here; there are " + known);
+            throw new IllegalArgumentException(
+                    unknown + " is not a known key; valid keys are " + known);
         }
         return new PartFile(properties, file.toAbsolutePath().getParent(), environment);
     }
@@ -75,7 +76,7 @@ public final class PartFile {
         String text = (String) value;
         if (text.matches("(.*\\s)?#.*")) {
             throw new IllegalArgumentException(
-                    key + " has a comment behind its value: write that on a line of its own");
+                    key + " has a comment after its value: move it to its own line");
         }
         return text;
     }

@@ -104,7 +104,7 @@ public final class SchemeTables {
             throw DeviceTroubleException.of(
                     Cause.NOT_POSSIBLE,
                     device
-                            + " has places for two servers by SNMP, and "
+                            + " supports two servers by SNMP, and "
                             + intent.servers().size()
                             + " are wanted: configure it by SSH",
                     "what",

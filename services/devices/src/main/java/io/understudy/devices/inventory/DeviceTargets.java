@@ -138,7 +138,7 @@ public final class DeviceTargets {
         return new DeviceTrouble(
                 "NO_KEY",
                 Map.of(),
-                "There is no password or community for it that can be opened here: enter one for"
+                "It has no password or community that can be decrypted here: enter one for"
                         + " the device or its group.");
     }
 

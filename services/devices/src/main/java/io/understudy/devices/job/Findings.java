@@ -36,9 +36,7 @@ final class Findings {
     /** Returns the trouble with a device whose group says nothing. */
     static DeviceTrouble noIntent() {
         return new DeviceTrouble(
-                "NO_INTENT",
-                Map.of(),
-                "Its group does not say what it is to have: enter the servers there.");
+                "NO_INTENT", Map.of(), "Its group defines no servers: enter the servers there.");
     }
 
     /** Returns the trouble with a device whose secret in RADIUS no shell would read as it is. */
@@ -46,8 +44,8 @@ final class Findings {
         return new DeviceTrouble(
                 "UNSAFE_SECRET",
                 Map.of(),
-                "Its secret in RADIUS has signs that cannot be sent to a device: give it another"
-                        + " one there.");
+                "Its RADIUS secret has characters that cannot be sent to a device: change"
+                        + " it in its RADIUS client entry.");
     }
 
     static List<DeviceFact> facts(List<FactDifference> differences) {

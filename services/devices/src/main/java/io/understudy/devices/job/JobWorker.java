@@ -118,7 +118,7 @@ public final class JobWorker implements Closeable {
                         told = why;
                     }
                 } catch (RuntimeException e) {
-                    LOG.log(System.Logger.Level.ERROR, "jobs on devices begin anew", e);
+                    LOG.log(System.Logger.Level.ERROR, "device jobs are restarted", e);
                 }
             } while (!isClosing());
         } catch (InterruptedException e) {

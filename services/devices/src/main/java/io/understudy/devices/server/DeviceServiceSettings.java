@@ -56,8 +56,7 @@ public record DeviceServiceSettings(
                                         new IllegalArgumentException(
                                                 "it needs "
                                                         + KEY_FILE
-                                                        + ": passwords of devices are never stored"
-                                                        + " in the open")),
+                                                        + ": passwords of devices are never stored in clear text")),
                 settings.path(TEMPLATES),
                 time(settings.text(CHECK).orElse(USUAL_CHECK)),
                 settings.stateFile());

@@ -59,7 +59,7 @@ public final class Agents implements AutoCloseable {
         try {
             return device.at(InetAddress.getByName(device.address()).getHostAddress());
         } catch (UnknownHostException e) {
-            throw notReached(device, "no name server knows it");
+            throw notReached(device, "its name does not resolve");
         }
     }
 
@@ -274,7 +274,7 @@ public final class Agents implements AutoCloseable {
                 return DeviceTroubleException.of(
                         Cause.NO_RIGHT,
                         device.name()
-                                + " does not let itself be changed by SNMP ("
+                                + " does not allow changes by SNMP ("
                                 + response.getErrorStatusText()
                                 + what
                                 + "): enter a community or user that may write",
@@ -284,7 +284,7 @@ public final class Agents implements AutoCloseable {
             return DeviceTroubleException.of(
                     Cause.COMMAND_REFUSED,
                     device.name()
-                            + " refuses what it is told by SNMP ("
+                            + " rejects the SNMP request ("
                             + response.getErrorStatusText()
                             + what
                             + "): configure it by SSH, or see its manual",

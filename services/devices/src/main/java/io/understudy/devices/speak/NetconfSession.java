@@ -72,8 +72,8 @@ public final class NetconfSession implements AutoCloseable {
             throw DeviceTroubleException.of(
                     Cause.NO_RIGHT,
                     device.name()
-                            + " lets the user in and offers no NETCONF: switch it on there, or"
-                            + " configure the device by its shell",
+                            + " accepts the login but offers no NETCONF: enable it there,"
+                            + " or configure the device by its shell",
                     "why",
                     String.valueOf(e.getMessage()));
         } catch (DeviceTroubleException | RuntimeException e) {
@@ -128,7 +128,7 @@ public final class NetconfSession implements AutoCloseable {
             return DeviceTroubleException.of(
                     Cause.IN_USE,
                     device.name()
-                            + " is being configured by somebody else (session "
+                            + " is locked by another user (session "
                             + text(error, "session-id")
                             + "): try again when that is over",
                     "who",
@@ -140,7 +140,7 @@ public final class NetconfSession implements AutoCloseable {
                     device.name()
                             + " does not allow this user to "
                             + what
-                            + ": give it the right, or enter another user",
+                            + ": grant the permission, or enter another user",
                     "why",
                     said);
         }
@@ -236,8 +236,8 @@ public final class NetconfSession implements AutoCloseable {
             throw DeviceTroubleException.of(
                     Cause.BAD_ANSWER,
                     device.name()
-                            + " answers with something that is no NETCONF: check the port, and the"
-                            + " device's software",
+                            + " answers with something that is not NETCONF: check the port,"
+                            + " and the device's software",
                     "command",
                     what,
                     "why",

@@ -29,7 +29,7 @@ record ShellTroubles(DeviceAccess device, List<HiddenWord> secrets, List<Pattern
         return DeviceTroubleException.of(
                 Cause.NO_RIGHT,
                 device.name()
-                        + " lets the user in and gives no shell ("
+                        + " accepts the login but opens no shell ("
                         + hide(why)
                         + "): allow terminal lines for it on the device",
                 "why",
@@ -40,9 +40,9 @@ record ShellTroubles(DeviceAccess device, List<HiddenWord> secrets, List<Pattern
         return DeviceTroubleException.of(
                 Cause.BAD_ANSWER,
                 device.name()
-                        + " shows no prompt that stays the same; its last words are '"
+                        + " shows no stable prompt; its last output is '"
                         + hide(last)
-                        + "'. Log in by hand and see what it waits for.",
+                        + "'. Log in manually to see what it waits for.",
                 "command",
                 "",
                 "why",
@@ -72,7 +72,7 @@ record ShellTroubles(DeviceAccess device, List<HiddenWord> secrets, List<Pattern
                         + hide(command)
                         + "' to this user ("
                         + hide(answer)
-                        + "): give it the right, or enter another user",
+                        + "): grant the permission, or enter another user",
                 "why",
                 hide(answer));
     }

@@ -235,7 +235,7 @@ public final class SshDoor implements AutoCloseable {
                         + device.port()
                         + " ("
                         + DeviceTroubleException.shorten(String.valueOf(e.getMessage()))
-                        + "): check the address, and that SSH is switched on there",
+                        + "): check the address, and that SSH is enabled there",
                 "address",
                 device.address() + ":" + device.port(),
                 "why",
@@ -252,8 +252,8 @@ public final class SshDoor implements AutoCloseable {
             return DeviceTroubleException.of(
                     Cause.OLD_ALGORITHMS,
                     device.name()
-                            + " has only algorithms of SSH that are no longer safe: update its"
-                            + " software, or allow them for this device",
+                            + " offers only insecure SSH algorithms: update its software,"
+                            + " or allow them for this device",
                     "why",
                     why);
         }
@@ -278,8 +278,8 @@ public final class SshDoor implements AutoCloseable {
                         device.name()
                                 + " shows the host key "
                                 + found
-                                + ", which nobody has accepted yet: compare it with the device's,"
-                                + " and accept it",
+                                + ", which has not been accepted yet: compare it with the"
+                                + " device's, and accept it",
                         "found",
                         found)
                 : DeviceTroubleException.of(

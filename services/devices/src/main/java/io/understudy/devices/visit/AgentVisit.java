@@ -88,8 +88,8 @@ final class AgentVisit implements DeviceVisit {
         return DeviceTroubleException.of(
                 Cause.NOT_POSSIBLE,
                 device.name()
-                        + " cannot be told its RADIUS servers by SNMP, which only devices of H3C"
-                        + " can: configure it by SSH or NETCONF",
+                        + " cannot have its RADIUS servers set by SNMP, which only H3C"
+                        + " devices support: configure it by SSH or NETCONF",
                 "what",
                 "RADIUS");
     }
@@ -293,9 +293,7 @@ final class AgentVisit implements DeviceVisit {
     private DeviceTroubleException notSaved() {
         return DeviceTroubleException.of(
                 Cause.NOT_SAVED,
-                device.name()
-                        + " was ordered to save its configuration and has not: see whether its disk"
-                        + " is full",
+                device.name() + " did not save its configuration: check whether its disk is full",
                 "answer",
                 "");
     }

@@ -236,8 +236,8 @@ public final class DeviceVisits implements DevicePushes, DeviceFinder, AutoClose
                     device.name()
                             + " is of the kind '"
                             + device.kind()
-                            + "', which cannot be configured with the key that is entered: let its"
-                            + " kind be found out, or add a template",
+                            + "', which cannot be configured with the key that is entered:"
+                            + " auto-detect its kind, or add a template",
                     "kind",
                     device.kind());
         }

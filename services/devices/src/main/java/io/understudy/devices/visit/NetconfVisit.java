@@ -84,8 +84,8 @@ final class NetconfVisit implements Conversation {
             throw DeviceTroubleException.of(
                     Cause.NOT_POSSIBLE,
                     device.name()
-                            + " is told its RADIUS servers by NETCONF, but not where traps go:"
-                            + " configure that by SNMP or SSH",
+                            + " supports setting RADIUS servers by NETCONF, but not trap"
+                            + " receivers: configure those by SNMP or SSH",
                     "what",
                     "SNMP");
         }

@@ -232,7 +232,7 @@ final class PushCourse {
                         return null;
                     } catch (RuntimeException e) {
                         // The watch is the caller's; whatever stops it, the device stays as it is.
-                        throw notRecorded("its way back could not be kept", e);
+                        throw notRecorded("its rollback record could not be stored", e);
                     }
                 });
     }
@@ -249,7 +249,7 @@ final class PushCourse {
                         device.name()
                                 + (cause == Cause.NOT_SAVED
                                         ? " has not saved '"
-                                        : " said ok and did not do '")
+                                        : " accepted but did not apply '")
                                 + what
                                 + "': update its software, or configure this by hand",
                         cause == Cause.NOT_SAVED ? "answer" : "what",
@@ -313,7 +313,7 @@ final class PushCourse {
             // The first trouble is what people have to know.
             String words =
                     Troubles.find(worse).map(PushTrouble::words).orElse(String.valueOf(worse));
-            LOG.log(Level.WARNING, device.name() + " was not put back: " + words);
+            LOG.log(Level.WARNING, device.name() + " was not rolled back: " + words);
             return ended(End.UNKNOWN, found, way.toText(), why);
         }
         if (differences.isEmpty()) {

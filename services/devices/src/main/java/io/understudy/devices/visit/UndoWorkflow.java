@@ -84,8 +84,8 @@ final class UndoWorkflow {
                 DeviceTroubleException.of(
                         Cause.NOT_DONE,
                         device.name()
-                                + " still has what was to be taken back: somebody may have"
-                                + " configured it since; compare it again",
+                                + " still has the settings that the undo should remove: it may"
+                                + " have been reconfigured since; compare it again",
                         "what",
                         "undo"));
     }

@@ -103,7 +103,7 @@ public record LicenceSettings(
                                         new IllegalArgumentException(
                                                 "it needs "
                                                         + KEY_FILE
-                                                        + ": its keys are never stored in the open")),
+                                                        + ": its keys are never stored in clear text")),
                 new ListenPorts(environment).reserve(PORT, ListenPorts.Protocol.TCP, all, port),
                 addresses,
                 active,

@@ -15,9 +15,9 @@ public record ChangeAnswer(ChangeOutcome outcome, int cause, String words) {
     /** Returns what a device means by a number of Error-Cause. */
     static String meaning(int cause) {
         return switch (cause) {
-            case 0 -> "it does not say why";
+            case 0 -> "it gives no reason";
             case 401, 405, 406 -> "it does not support this";
-            case 402 -> "it misses an attribute by which it would know the session";
+            case 402 -> "an attribute that identifies the session is missing";
             case 403 -> "it has another address or name than the session says";
             case 404, 407 -> "it does not accept one of the values";
             case 501 -> "it is set up not to allow it; allow this server there";

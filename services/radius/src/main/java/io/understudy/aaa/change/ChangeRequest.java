@@ -64,8 +64,9 @@ final class ChangeRequest {
                         + device.getAddress().getHostAddress()
                         + " port "
                         + device.getPort()
-                        + ": it must take orders (RFC 5176) from this server, with the same secret,"
-                        + " and its clock must be right within 5 minutes");
+                        + ": it must accept CoA and Disconnect requests (RFC 5176) from"
+                        + " this server, with the same secret, and its clock must be right"
+                        + " within 5 minutes");
     }
 
     /** Returns the device's answer; null if none comes within a second. */
@@ -120,7 +121,7 @@ final class ChangeRequest {
         String[] parts = line.split("=", 2);
 
         if (parts.length < 2) {
-            throw new IllegalArgumentException("'" + line + "' is no line like 'Filter-Id = x'");
+            throw new IllegalArgumentException("'" + line + "' is not a line like 'Filter-Id = x'");
         }
         String name = parts[0].strip().split(":", 2)[0];
         if (Dictionary.named(name).isEmpty()) {

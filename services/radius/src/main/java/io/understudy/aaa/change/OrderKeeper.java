@@ -178,7 +178,7 @@ public final class OrderKeeper implements Closeable {
         if (device.isEmpty()) {
             return ChangeAnswer.of(
                     ChangeOutcome.UNKNOWN_DEVICE,
-                    order.device() + " is no device here, so there is no secret for it");
+                    order.device() + " is not a RADIUS client, so there is no secret for it");
         }
         List<Attribute> attributes;
         try {

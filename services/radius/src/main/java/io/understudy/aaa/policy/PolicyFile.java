@@ -72,6 +72,6 @@ public final class PolicyFile {
         }
         return e instanceof DatabindException && !(e.getCause() instanceof JsonProcessingException)
                 ? "a value is of another kind than its key wants"
-                : "this is no YAML; look at the line before too";
+                : "this is not valid YAML; check the previous line too";
     }
 }

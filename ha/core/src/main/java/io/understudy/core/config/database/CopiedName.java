@@ -11,8 +11,8 @@ public final class CopiedName {
 
     /** The rule as shown to users. */
     public static final String RULE =
-            "letters and digits of any script, blanks inside, and any of _ - . $ # @ + ~ ( ); first no"
-                    + " - and no dot";
+            "letters and digits of any script, inner spaces, and any of _ - . $ # @ + ~ ("
+                    + " ); do not start with - or a dot";
 
     /** Excludes quotes, slashes and separators, so a name never needs escaping. */
     private static final Pattern NAME =

@@ -79,14 +79,15 @@ final class ColdDatabaseKeys {
                                         ValueType.ABSOLUTE_PATH,
                                         of(c -> c.passwordFile()))
                                 .describe(
-                                        "no password", "has the user's password in its first line"),
+                                        "no password",
+                                        "contains the user's password on its first line"),
                 keys.or("backup", ValueType.FLAG, true, of(c -> c.backup())).describe("back it up"),
                 keys.or("transfer", ValueType.FLAG, true, of(c -> c.transfer()))
-                        .describe("send its sets to the standby"),
+                        .describe("send its backups to the standby"),
                 keys.or("restore", ValueType.FLAG, true, of(c -> c.restore()))
-                        .describe("let the standby restore what came in"),
+                        .describe("let the standby restore the backups it receives"),
                 keys.rare("check", ValueType.COMMAND, List.of(), of(c -> c.check()))
-                        .describe("has the last word in a restore drill"));
+                        .describe("decides whether a restore drill passes"));
     }
 
     private static List<String> meaningless(Engine engine) {
@@ -103,19 +104,19 @@ final class ColdDatabaseKeys {
 
     private static String directory(Keys<Entry> keys) {
         return keys.required("directory", ValueType.PATH, "/srv/data", of(c -> c.host()))
-                .describe("of an H2 database, in place of `host`");
+                .describe("the directory of an H2 database, instead of `host`");
     }
 
     private String host(Keys<Entry> keys) {
         return keys.or("host", ValueType.TEXT.checked(this::checkHost), LOOPBACK, of(c -> c.host()))
-                .describe("where each node finds its own engine");
+                .describe("the database server, local to each node");
     }
 
     private static String user(Keys<Entry> keys, boolean file) {
         return (file
                         ? keys.or("user", USER, "sa", of(c -> c.user()))
                         : keys.required("user", USER, "copier", of(c -> c.user())))
-                .describe("- (H2: sa)", "[the account](../cold-standby.md#accounts) for copies");
+                .describe("- (H2: sa)", "[the account](../cold-standby.md#accounts) for backups");
     }
 
     /**

@@ -65,40 +65,45 @@ final class CopyKeys {
         keys.withOff("mode", "schedule");
         Mode mode =
                 keys.or("mode", MODE, Mode.STANDBY, p -> p.mode())
-                        .describe("`single`: sets stay where they are made; `off`: when asked for");
+                        .describe(
+                                "`single`: backups stay on the node that creates them;"
+                                        + " `off`: on request only");
         String schedule =
-                keys.or("schedule", SCHEDULE, USUAL_SCHEDULE, p -> p.schedule()).describe("when");
+                keys.or("schedule", SCHEDULE, USUAL_SCHEDULE, p -> p.schedule())
+                        .describe("when backups run");
         Duration late = lateAfter(schedule);
         return new CopyPlan(
                 mode,
                 schedule,
                 keys.optional("zone", ZONE, p -> p.zone())
-                        .describe("that of the node that backs up", "in which time zone"),
+                        .describe(
+                                "that of the node that backs up", "the time zone of the schedule"),
                 keys.or("make-up", ValueType.FLAG, true, p -> p.makeUp())
-                        .describe("a run that was missed begins as soon as it can"),
+                        .describe("a missed run starts as soon as possible"),
                 keys.or("restore", RESTORE, AUTOMATIC, p -> p.restore() ? AUTOMATIC : MANUAL)
                                 .describe(
-                                        "`manual`: the standby keeps what comes in until you restore it")
+                                        "`manual`: the standby keeps received backups until you restore them")
                         == AUTOMATIC,
                 keys.or("backup-path", ValueType.PATH, "copies/backup", p -> p.backupPath())
-                        .describe("where sets are made"),
+                        .describe("where backups are created"),
                 keys.or("restore-path", ValueType.PATH, "copies/restore", p -> p.restorePath())
-                        .describe("where sets come in; neither path may be in the other"),
+                        .describe("where backups are received; neither path may be in the other"),
                 keys.or("keep", ValueType.number(1, 1000), 7, p -> p.keepSets())
-                        .describe("how many good sets of each database are kept in each path"),
+                        .describe("how many usable backups of each database are kept in each path"),
                 keys.optional("keep-for", AGE, p -> p.keepFor())
-                        .describe("for ever", "how old they may become"),
+                        .describe("for ever", "their maximum age"),
                 keys.optional("keep-space", SIZE, p -> p.keepBytes())
-                        .describe("any", "how much room the sets of a path may take"),
+                        .describe("any", "the maximum disk space for the backups in a path"),
                 keys.or("parallel", ValueType.number(1, 16), 2, p -> p.parallel())
-                        .describe("how many databases at the same time"),
+                        .describe("how many databases are backed up in parallel"),
                 keys.optional("bandwidth", ValueType.number(1, 100_000), p -> p.bandwidth())
                         .describe("any", "Mbit/s to the standby at most"),
                 keys.optional("key-file", ValueType.ABSOLUTE_PATH, p -> p.keyFile())
-                        .describe("none", "has the key that encrypts sets where they are kept"),
+                        .describe("none", "contains the key that encrypts stored backups"),
                 keys.rare("late-after", LATE, full ? Duration.ZERO : late, p -> p.lateAfter())
                         .describe(
-                                "1.5 times the longest pause", "an alarm when the newest is older"),
+                                "1.5 times the longest interval",
+                                "raises an alert when the newest backup is older"),
                 databases);
     }
 

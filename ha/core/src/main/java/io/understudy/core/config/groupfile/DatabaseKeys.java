@@ -61,7 +61,7 @@ final class DatabaseKeys {
                                 ValueType.word(Kept.class),
                                 Kept.SYNCHRONOUS,
                                 DatabaseKeys::kept)
-                        .describe("how the standby's copy is kept");
+                        .describe("how the standby's replica is maintained");
         if (kept != Kept.COLD) {
             return run(keys, name, engine, Protection.valueOf(kept.name()));
         }
@@ -92,10 +92,10 @@ final class DatabaseKeys {
                         .describe("where it listens, on both nodes");
         Map<String, String> settings =
                 keys.rare("settings", SETTINGS, Map.of(), d -> d.run().get().settings())
-                        .describe("PostgreSQL's own, by its names, on both nodes");
+                        .describe("PostgreSQL parameters, applied on both nodes");
         boolean copied =
                 keys.rare("copies", ValueType.FLAG, false, d -> d.copied().isPresent())
-                        .describe("whether it is copied by schedule besides");
+                        .describe("whether it is also backed up on a schedule");
         Optional<Adoption> adoption = AdoptionKeys.read(keys);
         DatabaseConfiguration.Engine server =
                 mariadb

@@ -42,18 +42,20 @@ final class GroupKeys {
                 keys.rare("group", NAME, "", g -> g.name()).describe("-", "unique in the cluster");
         String description =
                 keys.rare("description", DESCRIPTION, "", g -> g.description())
-                        .describe("for people");
+                        .describe("shown to administrators");
         List<NodeName> nodes =
                 keys.or("nodes", nodes(context), List.of(), g -> g.nodes())
-                        .describe("-", "the home node first; one stands alone");
+                        .describe("-", "the home node first; a single node is standalone");
         Assignment assignment =
                 keys.or("assignment", ASSIGNMENT, Assignment.ACTIVE_STANDBY, g -> g.assignment())
-                        .describe("how instances are spread; `balanced`: each node is home of one");
+                        .describe(
+                                "how instances are spread; `balanced`: each node is the home"
+                                        + " node of one");
         Timers timers =
                 keys.or("timers", TimersKeys.kind(full), Timers.FAST, g -> g.timers())
                         .describe(
                                 "fast",
-                                "how fast and how calmly it reacts: [timing](../timing.md)");
+                                "failure detection and recovery times: [timing](../timing.md)");
         ValueType<List<InstanceConfiguration>> instances =
                 new InstanceKeys(nodes, assignment, timers, context, full).kind();
         return new GroupConfiguration(
@@ -63,14 +65,13 @@ final class GroupKeys {
                 assignment,
                 timers,
                 keys.or("failover", MODE, Mode.AUTOMATIC, g -> g.failover())
-                        .describe("whether the standby takes over by itself"),
+                        .describe("whether the standby takes over automatically"),
                 keys.or("fallback", MODE, Mode.MANUAL, g -> g.fallback())
-                        .describe("whether instances go home by themselves"),
+                        .describe("whether instances fail back to their home node automatically"),
                 keys.rare("on-quorum-loss", QUORUM_LOSS, QuorumLoss.STOP, g -> g.onQuorumLoss())
-                        .describe(
-                                "what a node that serves does [without a majority](../day-by-day.md)"),
+                        .describe("what the active node does [without quorum](../day-by-day.md)"),
                 keys.or("instances", instances, List.of(), g -> g.instances())
-                        .describe("-", "what moves as one"));
+                        .describe("-", "the units of failover"));
     }
 
     /** A node can continue without a quorum only if its databases continue without a standby. */

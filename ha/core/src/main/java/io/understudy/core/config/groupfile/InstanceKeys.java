@@ -72,21 +72,23 @@ final class InstanceKeys {
                 new ValueType<>("a node of the group", this::home, NodeName::value);
         NodeName home =
                 keys.or("home", node, usualHome(), i -> i.home())
-                        .describe("the first; where balanced in turn", "where it belongs");
+                        .describe("the first; alternating if balanced", "its preferred node");
         ValueType<List<String>> moving = new AddressReader(nodes, context).kind();
         List<String> addresses =
                 keys.rare("addresses", moving, List.of(), i -> i.addresses())
-                        .describe("which [move with it](../groups.md#virtual-addresses)");
+                        .describe(
+                                "virtual IP addresses, which [move with"
+                                        + " it](../groups.md#virtual-addresses)");
         List<Integer> ports =
                 keys.rare("ports", new PortReader(context).kind(), List.of(), i -> i.ports())
                         .describe(
                                 "which are [closed](../groups.md#guarded-ports) without its lease");
         List<ServiceConfiguration> services =
                 keys.rare("services", ServiceKeys.kind(timers), List.of(), i -> i.services())
-                        .describe("what it runs, in the order of their start");
+                        .describe("what it runs, in start order");
         List<Hook> hooks =
                 keys.rare("hooks", HookKeys.KIND, List.of(), i -> i.hooks())
-                        .describe("commands that are run when it comes or goes");
+                        .describe("commands that are run when it starts or stops");
         ValueType<Databases> list =
                 new DatabaseKeys(new ColdDatabaseKeys(context, addresses)).kind();
         Databases databases =
@@ -98,9 +100,7 @@ final class InstanceKeys {
         List<ColdDatabase> copied = databases.copied();
         Optional<CopyPlan> copies =
                 keys.optional("copies", CopyKeys.kind(copied, full), i -> i.copies())
-                        .describe(
-                                "every night",
-                                "how its databases are copied by schedule, if any are")
+                        .describe("every night", "scheduled backups of its databases, if any")
                         .or(() -> Optional.of(Keys.usual(k -> CopyKeys.copies(k, copied, full))))
                         .filter(plan -> !copied.isEmpty());
         List<DirectoryConfiguration> files =

@@ -30,7 +30,7 @@ public record ValueType<T>(
     private static final ValueType<Object> ANY = new ValueType<>("", Section::value, v -> v);
 
     public static final ValueType<String> TEXT =
-            ANY.to(only(String.class), Phrase.of("write-quoted"), t -> t).called("a text");
+            ANY.to(only(String.class), Phrase.of("write-quoted"), t -> t).called("a string");
     public static final ValueType<Boolean> FLAG =
             ANY.to(only(Boolean.class), Phrase.of("write-flag"), f -> f);
     public static final ValueType<Double> DECIMAL =
@@ -55,7 +55,7 @@ public record ValueType<T>(
 
     /** A list of strings; numbers and booleans are converted. */
     public static final ValueType<List<String>> TEXTS =
-            new ValueType<>("a list of texts", ValueType::texts, t -> t);
+            new ValueType<>("a list of strings", ValueType::texts, t -> t);
 
     /** A program and its arguments, run without a shell. */
     public static final ValueType<List<String>> COMMAND =

@@ -21,8 +21,7 @@ public final class HookKeys {
             ValueType.duration(Duration.ofMillis(100), Duration.ofSeconds(60));
 
     private static final ValueType<List<String>> RUN =
-            new ValueType<>(
-                    "a program by its whole path, and its arguments", HookKeys::run, r -> r);
+            new ValueType<>("a program's absolute path, and its arguments", HookKeys::run, r -> r);
 
     private HookKeys() {}
 
@@ -47,7 +46,7 @@ public final class HookKeys {
                 moment,
                 keys.rare("run", RUN, List.of(), h -> h.run()).describe("-", "run without a shell"),
                 keys.or("limit", LIMIT, Duration.ofSeconds(5), h -> h.limit())
-                        .describe("then it is killed with all that it started"),
+                        .describe("timeout, after which it is killed with its child processes"),
                 keys.rare("required", ValueType.FLAG, false, h -> h.required())
                         .describe(
                                 "the instance does not start here if it fails: `before-start` only"));

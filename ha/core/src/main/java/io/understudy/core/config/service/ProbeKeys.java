@@ -98,13 +98,13 @@ public final class ProbeKeys {
     public static Probe.Jdbc jdbc(Keys<Probe.Jdbc> keys) {
         return new Probe.Jdbc(
                 keys.required("url", JDBC_URL, "\"jdbc:postgresql://127.0.0.1/nms\"", j -> j.url())
-                        .describe("the database, without user and password: everybody can read it"),
+                        .describe("the database, without user and password: all users can read it"),
                 keys.optional("user", ValueType.TEXT, j -> j.user())
                         .describe("none", "the account"),
                 keys.optional("password-file", ValueType.ABSOLUTE_PATH, j -> j.passwordFile())
-                        .describe("no password", "has the password in its first line"),
+                        .describe("no password", "contains the password on its first line"),
                 keys.or("query", ValueType.TEXT, "SELECT 1", j -> j.query())
-                        .describe("must not fail; what it answers does not matter"));
+                        .describe("must succeed; its result is ignored"));
     }
 
     public static Probe.Volume volume(Keys<Probe.Volume> keys) {
@@ -112,7 +112,7 @@ public final class ProbeKeys {
                 keys.required("directory", ValueType.PATH, "/srv/data", v -> v.directory())
                         .describe("where a file is written"),
                 keys.or("warning", PERCENT, Probe.Volume.WARNING, v -> v.warning())
-                        .describe("percentage of used space from which there is a warning"),
+                        .describe("percentage of used space that raises a warning"),
                 keys.or("serious", PERCENT, Probe.Volume.SERIOUS, v -> v.serious())
                         .describe("the same for a serious event"),
                 keys.or("critical", PERCENT, Probe.Volume.CRITICAL, v -> v.critical())

@@ -58,7 +58,7 @@ public final class ServiceKeys {
                         .atStart("-", "the agent of a service of kind `ocf`");
         Map<String, String> parameters =
                 keys.rare("parameters", ValueType.VARIABLES, Map.of(), s -> s.parameters())
-                        .atStart("none", "what the agent is told");
+                        .atStart("none", "the agent's parameters");
         List<String> start =
                 keys.rare("start", ValueType.COMMAND, List.of(), s -> s.start())
                         .atStart("-", "starts a service of kind `process` in the foreground");
@@ -70,14 +70,14 @@ public final class ServiceKeys {
                         .atStart("none", "added to the environment of `start` and `stop`");
         Probe probe =
                 keys.rare("probe", ProbeKeys.KIND, new Probe.Alive(), s -> s.probe())
-                        .describe("the process lives", "how to tell that it works");
+                        .describe("the process is running", "its health check");
         RunsOn runs =
                 keys.rare("runs", RUNS, RunsOn.ACTIVE, s -> s.runs())
                         .describe("on which nodes: [both](../groups.md#services-on-both-nodes)");
         boolean moves = runs == RunsOn.ACTIVE;
         boolean critical =
                 keys.or("critical", ValueType.FLAG, moves, s -> s.critical())
-                        .describe("whether its loss moves the instance");
+                        .describe("whether its failure causes a failover");
         Duration delay =
                 keys.or("delay", DELAY, timers.serviceDelay(), s -> s.delay())
                         .describe(
@@ -85,7 +85,7 @@ public final class ServiceKeys {
                                 "how long it may be down before that");
         Optional<Duration> interval =
                 keys.optional("interval", INTERVAL, s -> s.interval())
-                        .describe("the group's `probe-interval`", "how often it is looked at");
+                        .describe("the group's `probe-interval`", "how often it is checked");
         Predicate<Integer> written = restarts -> kind.isStarted();
         int restarts =
                 keys.optional("restarts", RESTARTS, s -> Optional.of(s.restarts()).filter(written))
@@ -101,7 +101,7 @@ public final class ServiceKeys {
                         .describe("whether it is started with its instance");
         ManualStop manualStop =
                 keys.rare("manualStop", MANUAL_STOP, ManualStop.STAY, s -> s.manualStop())
-                        .describe("whether the instance moves when it is stopped by hand");
+                        .describe("whether the instance moves when it is stopped manually");
         return new ServiceConfiguration(
                 name,
                 kind,

@@ -85,7 +85,7 @@ final class FollowCommand {
         Optional<Obstacle> again = followAsIs(upstream, primary, limit);
         if (again.isPresent()) {
             throw new DatabaseException(
-                    place + " does not follow even as a new copy: " + again.get().reason());
+                    place + " does not follow even after a rebuild: " + again.get().reason());
         }
         directory.prune();
         return new StandbyResult(true, Optional.of(obstacle.reason()), aside);
@@ -143,13 +143,14 @@ final class FollowCommand {
     private Optional<Obstacle> followAsIs(Upstream upstream, Primary primary, Duration limit)
             throws DatabaseException, IOException, SQLException, InterruptedException {
         if (!directory.exists()) {
-            return Optional.of(new Obstacle("there is no copy on this node yet", true, false));
+            return Optional.of(new Obstacle("there is no replica on this node yet", true, false));
         }
         if (SplitCopies.isMarked(directory)) {
-            return Optional.of(new Obstacle("this copy lost a split", true, false));
+            return Optional.of(new Obstacle("this replica lost a split", true, false));
         }
         if (!replica.host().id().equals(primary.adoption())) {
-            return Optional.of(new Obstacle("this copy is from an earlier adoption", true, false));
+            return Optional.of(
+                    new Obstacle("this replica is from an earlier adoption", true, false));
         }
         try {
             if (!server.isRunning()) {

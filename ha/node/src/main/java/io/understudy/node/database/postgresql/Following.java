@@ -81,7 +81,7 @@ record Following(
             if (!server.running()) {
                 ServerEndedException end = server.ended("does not run");
                 if (end.isCopyDamaged()) {
-                    return Verdict.diverged("this copy does not run: " + end.words());
+                    return Verdict.diverged("this replica does not run: " + end.words());
                 }
                 throw end;
             }
@@ -130,7 +130,7 @@ record Following(
         Optional<LogPosition> end = Verdict.endFor(onNewer ? state.received : timeline, upstream);
         if (end.isEmpty()) {
             return Verdict.diverged(
-                    "this copy is on a timeline from which the primary's timeline %s does not stem"
+                    "this replica is on a timeline from which the primary's timeline %s does not stem"
                             .formatted(upstream.timeline()));
         }
         if (upstream.oldest().isAfter(state.reached())) {

@@ -62,7 +62,9 @@ record KeptCopies(
     public void copy(OutputStream out) throws DatabaseException, InterruptedException {
         if (!primary.getAsBoolean()) {
             throw new DatabaseException(
-                    place + " is no running primary here and cannot be copied; ask its holder");
+                    place
+                            + " is not a running primary here and cannot be copied; use the"
+                            + " active node");
         }
         try (Connection connection = own.open(CONNECT)) {
             writer(out).writeAlone(connection);

@@ -219,7 +219,7 @@ final class OperatorSettings {
             if (mistake.isPresent()) {
                 Object what = part == local ? localFile() : "it and apply it";
                 all.add(
-                        "%s: %s is not taken over, what it said before counts: %s; correct %s"
+                        "%s: %s is not applied, its previous content stays in effect: %s; correct %s"
                                 .formatted(place, part.name, mistake.get(), what));
             }
         }

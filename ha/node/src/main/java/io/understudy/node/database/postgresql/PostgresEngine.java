@@ -263,7 +263,7 @@ public final class PostgresEngine implements DatabaseEngine {
                     if (!isRunningPrimary()) {
                         throw new DatabaseException(
                                 place
-                                        + " is no running primary here, so its replication cannot"
+                                        + " is not a running primary here, so its replication cannot"
                                         + " be changed; read the state again");
                     }
                     if (mode == ReplicationMode.ASYNCHRONOUS) {
@@ -383,7 +383,9 @@ public final class PostgresEngine implements DatabaseEngine {
         gate.requireCurrent(epoch);
         if (role != DatabaseRole.PRIMARY) {
             throw new DatabaseException(
-                    place + " is no running primary here and cannot be copied; ask its holder");
+                    place
+                            + " is not a running primary here and cannot be copied; use the"
+                            + " active node");
         }
         seeding.write(out);
     }

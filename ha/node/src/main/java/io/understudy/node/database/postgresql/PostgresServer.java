@@ -321,7 +321,7 @@ final class PostgresServer {
         if (!left.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0}: process {1} is killed and hangs in the kernel; look at the disk",
+                    "{0}: process {1} is killed and hangs in the kernel; check the disk",
                     place,
                     Long.toString(left.get(0).pid()));
         } else if (segment.isPresent()) {
@@ -440,7 +440,7 @@ final class PostgresServer {
         if (!left.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0}: {1} processes of a former life still run and are ended",
+                    "{0}: {1} processes of an earlier run still run and are ended",
                     place,
                     left.size());
             kill();
@@ -468,7 +468,7 @@ final class PostgresServer {
         List<ProcessId> left = processes.all().stream().filter(ProcessId::isDoomed).toList();
         if (!left.isEmpty()) {
             throw new DatabaseException(
-                    ("%s: process %s is killed and hangs in the kernel; mend the disk or"
+                    ("%s: process %s is killed and hangs in the kernel; repair the disk or"
                                     + " restart the host")
                             .formatted(place, left.get(0).pid()));
         }

@@ -193,7 +193,7 @@ final class PrimaryCommand {
             throws DatabaseException, IOException, InterruptedException {
         LOG.log(
                 System.Logger.Level.INFO,
-                "{0} is started anew before it is promoted: its log needs a larger server",
+                "{0} is restarted before it is promoted: its log needs a larger server",
                 place);
         server.kill();
         own.close();

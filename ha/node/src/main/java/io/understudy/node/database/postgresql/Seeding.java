@@ -57,7 +57,7 @@ final class Seeding {
                     .write(connection);
         } catch (IOException | SQLException e) {
             throw new DatabaseException(
-                    "%s could not be copied (%s); it is begun anew when the other node asks again"
+                    "%s could not be copied (%s); it is restarted when the other node asks again"
                             .formatted(place, e.getMessage()),
                     e);
         } finally {

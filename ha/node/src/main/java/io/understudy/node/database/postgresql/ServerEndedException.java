@@ -88,7 +88,7 @@ final class ServerEndedException extends DatabaseException {
                 .filter(line -> line.contains("FATAL:") || line.contains("PANIC:"))
                 .map(line -> line.replaceFirst("^.*?(FATAL|PANIC):\\s*", ""))
                 .reduce((a, b) -> b)
-                .orElse("it said nothing");
+                .orElse("it logged nothing");
     }
 
     /** Returns what the server complained of last. */

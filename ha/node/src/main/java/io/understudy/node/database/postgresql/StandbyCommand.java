@@ -91,7 +91,7 @@ final class StandbyCommand {
             requireOther(verdict);
             LOG.log(
                     System.Logger.Level.INFO,
-                    "{0} is copied anew from node {1}: {2}",
+                    "{0} is rebuilt from node {1}: {2}",
                     place,
                     upstream.node(),
                     verdict.reason());
@@ -102,7 +102,7 @@ final class StandbyCommand {
             Verdict after = new Following(place, server, own, primary, gate).watch(limit);
             if (after.kind() != Verdict.Kind.FOLLOWS) {
                 throw new DatabaseException(
-                        place + " does not follow even as a fresh copy: " + after.reason());
+                        place + " does not follow even after a rebuild: " + after.reason());
             }
             directory.tried();
             directory.prune();
@@ -165,8 +165,8 @@ final class StandbyCommand {
                 && directory.isUntried()
                 && since.compareTo(COPY_AGAIN) < 0) {
             throw new DatabaseException(
-                    ("%s was copied anew %s s ago and cannot be used (%s); see %s; it is copied"
-                                    + " again after %s min")
+                    ("%s was rebuilt %s s ago and cannot be used (%s); see %s; it is"
+                                    + " rebuilt again after %s min")
                             .formatted(
                                     place,
                                     since.toSeconds(),
@@ -180,10 +180,10 @@ final class StandbyCommand {
             Upstream upstream, Sessions primary, UpstreamState state, Duration limit)
             throws DatabaseException, IOException, InterruptedException {
         if (!directory.exists()) {
-            return new Verdict(Verdict.Kind.BEHIND, "there is no copy on this node yet");
+            return new Verdict(Verdict.Kind.BEHIND, "there is no replica on this node yet");
         }
         if (SplitCopies.isMarked(directory)) {
-            return Verdict.diverged("this copy lost a split");
+            return Verdict.diverged("this replica lost a split");
         }
         try {
             ControlFile control = ControlFile.read(directory.data());
@@ -194,7 +194,7 @@ final class StandbyCommand {
                 }
             }
         } catch (IOException damaged) {
-            return Verdict.diverged("this copy is damaged: " + damaged.getMessage());
+            return Verdict.diverged("this replica is damaged: " + damaged.getMessage());
         }
         if (server.running()) {
             settings.writeStandby(Optional.of(upstream));
@@ -207,7 +207,7 @@ final class StandbyCommand {
                 if (!e.isCopyDamaged()) {
                     throw e;
                 }
-                return Verdict.diverged("this copy does not start: " + e.getMessage());
+                return Verdict.diverged("this replica does not start: " + e.getMessage());
             }
         }
         return new Following(place, server, own, primary, gate).watch(limit);
@@ -268,7 +268,7 @@ final class StandbyCommand {
                 SplitCopies.setAsideMarked(directory.root().getParent());
             }
             throw new DatabaseException(
-                    "%s could not be copied from node %s (%s); it is begun anew"
+                    "%s could not be copied from node %s (%s); it is restarted"
                             .formatted(place, upstream.node(), e.getMessage()),
                     e);
         } finally {

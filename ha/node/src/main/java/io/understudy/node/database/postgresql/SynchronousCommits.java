@@ -162,7 +162,7 @@ record SynchronousCommits(
             TimeUnit.MILLISECONDS.sleep(5);
         }
         throw new DatabaseException(
-                "%s: node %s has not written up to %s within %s ms; check that its copy streams"
+                "%s: node %s has not written up to %s within %s ms; check that its replica is streaming"
                         .formatted(place, peer().name(), written, limit.toMillis()));
     }
 
@@ -180,8 +180,8 @@ record SynchronousCommits(
         while (!own.run(ANSWER, connection -> Queries.truth(connection, level))) {
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        ("%s cannot be made synchronous: node %s does not stream or is too far"
-                                        + " behind; make its copy follow first")
+                        ("%s cannot be made synchronous: node %s does not stream or is too"
+                                        + " far behind; let its replica catch up first")
                                 .formatted(place, peer().name()));
             }
             TimeUnit.MILLISECONDS.sleep(10);

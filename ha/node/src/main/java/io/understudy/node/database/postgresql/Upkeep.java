@@ -152,7 +152,7 @@ final class Upkeep {
             if (standby && (names.isPresent() || settings.isOutgrown())) {
                 LOG.log(
                         System.Logger.Level.INFO,
-                        "{0} is started anew on this standby: {1}",
+                        "{0} is restarted on this standby: {1}",
                         place,
                         names.orElse("its log needs a larger server"));
                 server.stopInOrder(STOP);
@@ -186,9 +186,9 @@ final class Upkeep {
         return waiting.filter(w -> w.pid() == pid)
                 .map(
                         w ->
-                                ("%s: %s as set now counts when this node's database is started"
-                                                + " next; 'understudy switchover %s' does that with"
-                                                + " the least pause")
+                                ("%s: %s as set now takes effect at the next start of this"
+                                                + " node's database; 'understudy switchover %s' does that with"
+                                                + " the shortest interruption")
                                         .formatted(place, w.names(), place.instance()));
     }
 }

@@ -23,7 +23,7 @@ record Verdict(Kind kind, String reason) {
     static Verdict behind(LogPosition position) {
         return new Verdict(
                 Kind.BEHIND,
-                "the primary no longer has the log from %s on, where this copy stands"
+                "the primary no longer has the log from %s on, where this replica stands"
                         .formatted(position));
     }
 
@@ -39,13 +39,13 @@ record Verdict(Kind kind, String reason) {
      */
     static Verdict of(ControlFile copy, TimelineHistory history, UpstreamState primary) {
         if (copy.systemId() != primary.systemId()) {
-            return diverged("this copy is of another database than the primary's");
+            return diverged("this replica is of another database than the primary's");
         }
         Optional<LogPosition> end = endFor(copy.timeline(), primary);
         if (end.isEmpty() || !primary.history().continues(history)) {
             return diverged(
-                    ("this copy is on timeline %s, from which the primary's timeline %s does"
-                                    + " not stem")
+                    ("this replica is on timeline %s, from which the primary's timeline %s"
+                                    + " does not stem")
                             .formatted(copy.timeline(), primary.timeline()));
         }
         LogPosition reached = copy.isCleanPrimary() ? copy.end() : copy.floor();
@@ -57,8 +57,8 @@ record Verdict(Kind kind, String reason) {
 
     static Verdict pastTheFork(int timeline, LogPosition reached, LogPosition end) {
         return diverged(
-                ("this copy has written up to %s on timeline %s and the primary shares it only"
-                                + " up to %s")
+                ("this replica has written up to %s on timeline %s and the primary shares"
+                                + " it only up to %s")
                         .formatted(reached, timeline, end));
     }
 
