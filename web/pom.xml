@@ -16,6 +16,9 @@
     <forkCount>2</forkCount>
     <!-- The release that Payara Micro carries; used by tests only. -->
     <jersey.version>3.1.11</jersey.version>
+    <chartjs.version>4.5.1</chartjs.version>
+    <!-- What the build adds to src/main/webapp. -->
+    <generated.webapp>${project.build.directory}/generated-webapp</generated.webapp>
   </properties>
 
   <dependencies>
@@ -201,8 +204,37 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-war-plugin</artifactId>
+        <configuration>
+          <webResources>
+            <resource>
+              <directory>${generated.webapp}</directory>
+            </resource>
+          </webResources>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>chart-library</id>
+            <phase>generate-resources</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>chart.js</artifactId>
+                  <version>${chartjs.version}</version>
+                  <includes>**/dist/chart.umd.min.js,**/LICENSE.md</includes>
+                  <outputDirectory>${generated.webapp}/vendor</outputDirectory>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>server-for-tests</id>
             <phase>pre-integration-test</phase>

@@ -120,8 +120,10 @@ final class RestServer implements AutoCloseable {
         stream.addMapping(EventStream.PATH);
         stream.setAsyncSupported(true);
         context.deploy(http);
-        // The page itself, as it is in the sources.
-        http.getServerConfiguration().addHttpHandler(new StaticHttpHandler("src/main/webapp"), "/");
+        // The pages as they are in the sources, and the libraries that the build unpacks.
+        StaticHttpHandler pages =
+                new StaticHttpHandler("src/main/webapp", "target/generated-webapp");
+        http.getServerConfiguration().addHttpHandler(pages, "/");
         http.start();
     }
 

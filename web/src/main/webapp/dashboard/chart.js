@@ -1,0 +1,94 @@
+// Charts drawn by Chart.js, which the build unpacks into vendor/. Each is an image with a table beside it.
+
+import { h } from "../page/dom.js";
+
+/**
+ * @typedef {object} Series
+ * @property {string} label
+ * @property {(number | null)[]} values null where nothing was recorded
+ * @property {string} colour the name of a CSS variable
+ * @property {boolean} [background] whether the values are percentages that shade the column
+ * @typedef {object} ChartData
+ * @property {"bar" | "line"} type
+ * @property {string} description
+ * @property {string[]} labels
+ * @property {Series[]} series
+ * @property {(value: number) => string} format
+ * @property {number} leastMaximum keeps the scale readable while all values are zero
+ * @typedef {{ data: object, options: object, update(): void }} Drawn
+ * @typedef {new (canvas: HTMLElement, configuration: object) => Drawn} Library
+ */
+
+const LIBRARY = new URL("../vendor/chart.umd.min.js", import.meta.url).href;
+
+/** @returns {Promise<Library>} */
+const library = () => import(LIBRARY).then(() => Reflect.get(globalThis, "Chart"));
+
+/** @param {string} name */
+const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
+
+/** @param {ChartData} chart */
+function configuration({ type, labels, series, format, leastMaximum }) {
+  const text = colour("--soft");
+  /** @param {{ datasetIndex: number, raw: number }} point */
+  const label = ({ datasetIndex, raw }) => {
+    const one = series[datasetIndex];
+    return `${one.label}: ${one.background ? `${Math.round(raw)} %` : format(raw)}`;
+  };
+  return {
+    type,
+    data: {
+      labels,
+      datasets: series.map((one) => ({
+        label: one.label, data: one.values, backgroundColor: colour(one.colour), borderColor: colour(one.colour),
+        ...(type === "line" && { borderWidth: 2, pointRadius: 1.5 }),
+        ...(one.background && { yAxisID: "share", order: 1, grouped: false }),
+      })),
+    },
+    options: {
+      animation: false,
+      maintainAspectRatio: false,
+      interaction: { mode: "index", intersect: false },
+      plugins: {
+        legend: { position: "bottom", onClick: null, labels: { color: text, boxWidth: 12 } },
+        tooltip: { callbacks: { label } },
+      },
+      scales: {
+        x: { stacked: true, grid: { display: false }, ticks: { color: text, maxRotation: 0, maxTicksLimit: 6 } },
+        y: {
+          stacked: true, beginAtZero: true, suggestedMax: leastMaximum, grid: { color: colour("--line") },
+          ticks: { color: text, maxTicksLimit: 5, precision: 0, callback: format },
+        },
+        share: { display: false, min: 0, max: 100 },
+      },
+    },
+  };
+}
+
+/** Returns an element for one chart, and the function that draws into it or hides it. */
+export function createChart() {
+  const canvas = h("canvas", { role: "img" });
+  const element = h("div", { class: "dash-chart", hidden: true }, canvas);
+  /** @type {Drawn | undefined} */
+  let drawn;
+  let shown = "";
+  /** @param {ChartData | null | undefined} chart */
+  async function draw(chart) {
+    // Without the library the table still has every value.
+    const Chart = chart && await library().catch(() => null);
+    element.hidden = !Chart;
+    if (!chart || !Chart) {
+      return;
+    }
+    canvas.setAttribute("aria-label", chart.description);
+    const next = configuration(chart);
+    const content = JSON.stringify(next);
+    if (!drawn) {
+      drawn = new Chart(canvas, next);
+    } else if (content !== shown) {
+      Object.assign(drawn, { data: next.data, options: next.options }).update();
+    }
+    shown = content;
+  }
+  return { element, draw };
+}

@@ -1,0 +1,139 @@
+// The dashboard's views of the present state: services by node, and replicas.
+
+import { h } from "../page/dom.js";
+import { bytes, duration, heard, number, t, word } from "../page/text.js";
+import { hint, state, table } from "./format.js";
+
+/**
+ * @typedef {{ name: string, node: string, condition: string, problem: string | null }} Service
+ * @typedef {{ name: string, node: string, role: string, lagBytes: number | null, resyncPercent: number | null, problem: string | null }} Database
+ * @typedef {{ path: string, node: string, role: string, current: boolean, lagSeconds: number | null }} Directory
+ * @typedef {object} Instance
+ * @property {string} name
+ * @property {string} home
+ * @property {string} backup
+ * @property {string | null} active
+ * @property {boolean} copies
+ * @property {string[]} inSync
+ * @property {Service[]} services
+ * @property {Database[]} databases
+ * @property {Directory[]} files
+ * @typedef {{ members: { name: string, contact: string }[], groups: { instances: Instance[] }[] }} Cluster
+ * @typedef {{ tone: string, text: string, problem?: string | null }} Health
+ */
+
+const MAX_ROWS = 12;
+/** @type {Record<string, string>} */
+const TONES = {
+  RUNNING: "good", PRIMARY: "good", STANDBY: "good", STARTING: "busy", RESYNCING: "busy", DOWN: "alarm", FAILED: "alarm",
+};
+const WORST_FIRST = ["alarm", "warn", "busy", "good", "quiet"];
+
+/** @param {Cluster} cluster */
+export const instancesOf = (cluster) => cluster.groups.flatMap((group) => group.instances);
+
+/**
+ * @param {Cluster} cluster
+ * @param {string} node
+ */
+const isOnline = (cluster, node) => !["SILENT", "GONE"].includes(cluster.members.find((one) => one.name === node)?.contact ?? "");
+
+/**
+ * Returns the rows that need attention first, and how many did not fit.
+ * @param {{ tones: string[], cells: unknown[] }[]} rows
+ */
+function worstRows(rows) {
+  /** @param {{ tones: string[] }} row */
+  const rank = ({ tones }) => Math.min(...tones.map((tone) => WORST_FIRST.indexOf(tone)));
+  // A table that fits keeps its order, so that no row jumps.
+  const shown = rows.length > MAX_ROWS ? [...rows].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_ROWS) : rows;
+  return {
+    shown: shown.map((row) => row.cells),
+    more: rows.length > MAX_ROWS && hint(t("dashboard.more", { number: number(rows.length - MAX_ROWS) })),
+  };
+}
+
+/**
+ * @param {Service | Database} part
+ * @returns {Health}
+ */
+function healthOf(part) {
+  const [kind, name] = "condition" in part ? ["condition", part.condition] : ["role", part.role];
+  const tone = TONES[name] ?? "quiet";
+  return { tone: tone === "good" && part.problem ? "warn" : tone, text: word(kind, name), problem: part.problem };
+}
+
+/**
+ * @param {Instance} instance
+ * @param {string} name
+ */
+const title = (instance, name) => [h("strong", {}, name), " ",
+  h("a", { href: `instance.html?name=${encodeURIComponent(instance.name)}` }, instance.name)];
+
+/** @param {Cluster} cluster */
+export function healthTable(cluster) {
+  const instances = instancesOf(cluster);
+  const nodes = [...new Set(instances.flatMap((one) => [one.home, one.backup]))];
+  const rows = instances.flatMap((instance) => [instance.services, instance.databases].flatMap((parts) =>
+    [...new Set(parts.map((part) => part.name))].map((name) => {
+      /** @type {(Health | null)[]} */
+      const states = nodes.map((node) => {
+        if (node !== instance.home && node !== instance.backup) {
+          return null;
+        }
+        const part = parts.find((one) => one.name === name && one.node === node);
+        // What an unreachable node reported last may no longer be true.
+        return !isOnline(cluster, node) ? { tone: "warn", text: t("dashboard.unreachable") }
+          : part ? healthOf(part) : { tone: "quiet", text: t("availability.unknown") };
+      });
+      return {
+        tones: states.map((one) => one?.tone ?? "quiet"),
+        cells: [title(instance, name), ...states.map((one) => one ? [state(one.tone, one.text), one.problem && hint(heard(one.problem))] : "–")],
+      };
+    })));
+  if (rows.length === 0) {
+    return hint(t("dashboard.no-services"));
+  }
+  const { shown, more } = worstRows(rows);
+  const headings = [t("dashboard.service"), ...nodes];
+  return [
+    h("table", {}, h("thead", {}, h("tr", {}, headings.map((text) => h("th", { scope: "col" }, text)))),
+      h("tbody", {}, shown.map((cells) => h("tr", {}, cells.map((value, i) => h("td", { "data-label": headings[i] }, h("div", {}, value))))))),
+    more,
+  ];
+}
+
+/**
+ * @param {Instance} instance
+ * @param {Database | undefined} replica
+ * @returns {Health}
+ */
+function replicaLag(instance, replica) {
+  if (replica?.role === "RESYNCING") {
+    return { tone: "busy", text: t("dashboard.rebuilding", { percent: number(replica.resyncPercent ?? 0) }) };
+  }
+  if (replica?.role !== "STANDBY") {
+    return { tone: "warn", text: t("dashboard.no-replica") };
+  }
+  const inSync = instance.inSync.includes(replica.node);
+  const lag = replica.lagBytes === null ? t("availability.unknown") : bytes(replica.lagBytes);
+  return { tone: inSync ? "good" : "warn", text: t(inSync ? "dashboard.in-sync" : "dashboard.not-in-sync", { lag }) };
+}
+
+/**
+ * Returns nothing if the cluster replicates no data.
+ * @param {Cluster} cluster
+ */
+export function replicaTable(cluster) {
+  const rows = instancesOf(cluster).filter((one) => one.home !== one.backup).flatMap((instance) => {
+    const replicas = instance.databases.filter((one) => one.role !== "PRIMARY" && one.node !== instance.active && isOnline(cluster, one.node));
+    const databases = [...new Set(instance.databases.map((one) => one.name))].map((name) =>
+      ({ name, ...replicaLag(instance, replicas.find((one) => one.name === name)) }));
+    const directories = instance.files.filter((one) => one.role === "PRIMARY").map((one) => ({
+      name: one.path, tone: one.current ? "good" : "warn", text: one.lagSeconds === null ? t("availability.unknown") : duration(one.lagSeconds),
+    }));
+    return [...databases, ...directories].map(({ name, tone, text }) => ({ tones: [tone], cells: [title(instance, name), state(tone, text)] }));
+  });
+  const { shown, more } = worstRows(rows);
+  return rows.length > 0 && [table(["dashboard.data", "dashboard.lag-now"], shown), more];
+}

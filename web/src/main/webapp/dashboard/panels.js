@@ -1,0 +1,148 @@
+// The dashboard's panels. Each turns the data into content, or into nothing if it does not apply.
+
+import { inShort } from "../aaa/reasons.js";
+import { h } from "../page/dom.js";
+import { eventBadge, eventText } from "../page/event.js";
+import { both, bytes, clock, duration, number, t } from "../page/text.js";
+import { chartTable, formatTime, hint, state, table, timeOfDay } from "./format.js";
+import { healthTable, replicaTable } from "./health.js";
+import { dayTable, downtimeChart, outageTable, summary } from "./uptime.js";
+
+/**
+ * @typedef {object} Logins
+ * @property {{ time: string, accepted: number, rejected: number }[]} minutes
+ * @property {{ reason: object, times: number, users: number }[]} rejections
+ * @typedef {{ instance: string, databases: { name: string, level: string, ageSeconds: number | null }[] }} Copies
+ * @typedef {object} Data
+ * @property {import("./health.js").Cluster} [cluster]
+ * @property {import("./uptime.js").Report} [availability]
+ * @property {{ time: string, bytes: number | null }[]} [lag]
+ * @property {Logins} [logins]
+ * @property {import("../backup/status.js").Status} [backup]
+ * @property {Copies[]} [copies]
+ * @property {{ node: string, until: string | null, daysLeft: number | null }[]} [certificates]
+ * @property {{ name: string, product: string, account: string, ends: string, daysLeft: number }[]} [licences]
+ * @property {{ activations: { node: string, product: string, ends: string | null }[] }} [pairLicences]
+ * @property {{ number: number, time: string }[]} [events]
+ * @typedef {{ above: unknown, chart?: import("./chart.js").ChartData | null, below?: unknown }} Content
+ * @typedef {object} Panel
+ * @property {string} name
+ * @property {(keyof Data)[]} sources
+ * @property {string} [page] where the details are
+ * @property {(data: Data) => Content | false | undefined} content
+ */
+
+/** The same as the node's, which selects the entitlements. */
+const NOTICE_DAYS = 60;
+const WARNING_DAYS = 30;
+const DAY_MILLIS = 86400000;
+/** @type {Record<string, string>} */
+const BACKUP_TONES = { OK: "good", GOOD: "good", OFF: "quiet" };
+
+/** @param {Data} data */
+function availability({ availability: report }) {
+  return report && { above: summary(report), chart: downtimeChart(report), below: [report.outages.length > 0 && outageTable(report), dayTable(report)] };
+}
+
+/**
+ * @param {Data} data
+ * @returns {Content | false | undefined}
+ */
+function replication({ cluster, lag = [] }) {
+  const replicas = cluster && replicaTable(cluster);
+  if (!replicas || lag.every((one) => one.bytes === null)) {
+    return replicas && { above: replicas };
+  }
+  const labels = lag.map((one) => timeOfDay(one.time));
+  const label = t("dashboard.lag-chart");
+  return {
+    above: replicas,
+    chart: { type: "line", description: label, labels, series: [{ label, colour: "--busy", values: lag.map((one) => one.bytes) }], format: bytes, leastMaximum: 1000 },
+    below: chartTable(["dashboard.time", "dashboard.lag"], lag.map((one, i) => [labels[i], one.bytes === null ? t("availability.unknown") : bytes(one.bytes)])),
+  };
+}
+
+/**
+ * @param {Data} data
+ * @returns {Content | undefined}
+ */
+function logins({ logins: activity }) {
+  if (!activity) {
+    return undefined;
+  }
+  const labels = activity.minutes.map((one) => timeOfDay(one.time));
+  const accepted = activity.minutes.map((one) => one.accepted);
+  const rejected = activity.minutes.map((one) => one.rejected);
+  /** @param {number[]} counts */
+  const sum = (counts) => number(counts.reduce((a, b) => a + b, 0));
+  const totals = t("dashboard.login-totals", { accepted: sum(accepted), rejected: sum(rejected) });
+  return {
+    above: hint(totals),
+    chart: {
+      type: "bar", description: totals, labels, format: (value) => number(value), leastMaximum: 4,
+      series: [{ label: t("dashboard.accepted"), colour: "--busy", values: accepted }, { label: t("dashboard.rejected"), colour: "--warn", values: rejected }],
+    },
+    below: [
+      activity.rejections.length > 0 && table(["dashboard.reject-reason", "dashboard.rejected", "dashboard.users"],
+        activity.rejections.map((one) => [inShort(one.reason), number(one.times), number(one.users)])),
+      chartTable(["dashboard.time", "dashboard.accepted", "dashboard.rejected"], labels.map((time, i) => [time, number(accepted[i]), number(rejected[i])])),
+    ],
+  };
+}
+
+/** @param {Data} data */
+function backups({ backup, copies = [] }) {
+  const last = backup?.lastSuccess;
+  const rows = [
+    ...(backup ? [[t("dashboard.cluster-backup"), [
+      state(BACKUP_TONES[backup.state] ?? "warn", t(`dashboard.backup-${backup.state}`)), last && hint(both(last.ended ?? last.started)),
+    ]]] : []),
+    ...copies.flatMap(({ instance, databases }) => databases.map((one) => [`${instance}/${one.name}`, [
+      state(BACKUP_TONES[one.level] ?? "warn", t(`dashboard.backup-${{ GOOD: "OK", LATE: "OLD" }[one.level] ?? one.level}`)),
+      one.ageSeconds !== null && hint(t("dashboard.backup-age", { age: duration(one.ageSeconds) })),
+    ]])),
+  ];
+  return rows.length > 0 && { above: table(["dashboard.data", "dashboard.status"], rows) };
+}
+
+/** @param {Data} data */
+function expiry({ certificates, licences, pairLicences }) {
+  /** @param {string} date */
+  const lastDay = (date) => formatTime(date, { dateStyle: "medium", timeZone: "UTC" });
+  const rows = [
+    ...(certificates ?? []).flatMap(({ node, until, daysLeft }) => until === null || daysLeft === null ? []
+      : [{ name: t("dashboard.certificate", { node }), date: formatTime(until, { dateStyle: "medium" }), daysLeft }]),
+    ...(licences ?? []).map((one) => ({ name: t("dashboard.licence", { product: one.product, holder: `${one.account}, ${one.name}` }), date: lastDay(one.ends), daysLeft: one.daysLeft })),
+    ...(pairLicences?.activations ?? []).flatMap(({ node, product, ends }) => !ends ? []
+      : [{ name: t("dashboard.licence", { product, holder: node }), date: lastDay(ends), daysLeft: Math.ceil((Date.parse(ends) - Date.now()) / DAY_MILLIS) }])
+      .filter((one) => one.daysLeft <= NOTICE_DAYS),
+  ].sort((a, b) => a.daysLeft - b.daysLeft);
+  /** @param {number} days */
+  const left = (days) => days < 0 ? state("alarm", t("dashboard.expired"))
+    : state(days <= WARNING_DAYS ? "warn" : "good", t("dashboard.days-left", { number: number(days) }));
+  return (rows.length > 0 || licences !== undefined) && {
+    above: [
+      rows.length > 0 && table(["dashboard.name", "dashboard.expires"], rows.map((one) => [one.name, [left(one.daysLeft), hint(one.date)]])),
+      licences?.length === 0 && hint(t("dashboard.no-licence-expires", { number: number(NOTICE_DAYS) })),
+    ],
+  };
+}
+
+/** @param {Data} data */
+function recentEvents({ events }) {
+  return events && {
+    above: events.length === 0 ? hint(t("dashboard.no-events")) : h("ol", { class: "dash-events" }, [...events].reverse().map((event) =>
+      h("li", { "data-key": event.number }, h("time", { datetime: event.time }, clock(event.time)), eventBadge(event), h("span", {}, eventText(event))))),
+  };
+}
+
+/** @type {Panel[]} */
+export const PANELS = [
+  { name: "health", sources: ["cluster"], content: ({ cluster }) => cluster && { above: healthTable(cluster) } },
+  { name: "availability", sources: ["availability"], page: "availability.html", content: availability },
+  { name: "replication", sources: ["lag"], content: replication },
+  { name: "logins", sources: ["logins"], page: "aaa/logins.html", content: logins },
+  { name: "backups", sources: ["backup", "copies"], page: "cluster-backup.html", content: backups },
+  { name: "expiry", sources: ["certificates", "licences", "pairLicences"], page: "certificates.html", content: expiry },
+  { name: "events", sources: ["events"], page: "events.html", content: recentEvents },
+];

@@ -1,0 +1,123 @@
+// The parts of an availability report, shared by the dashboard and the report's page.
+
+import { h } from "../page/dom.js";
+import { number, t, word } from "../page/text.js";
+import { chartTable, dateAndTime, hint, shortDate, span, state, table } from "./format.js";
+
+/**
+ * @typedef {object} Uptime
+ * @property {number | null} percent
+ * @property {number} upMillis
+ * @property {number} downMillis
+ * @property {number} unknownMillis
+ * @typedef {object} Outage
+ * @property {string} instance
+ * @property {string} from
+ * @property {string | null} to
+ * @property {number} millis
+ * @property {string} cause
+ * @property {string | null} move
+ * @property {string | null} reason
+ * @typedef {object} Verification
+ * @property {string} time
+ * @property {string} node
+ * @property {string | null} instance
+ * @property {string} backup
+ * @property {boolean} passed
+ * @property {string | null} problem
+ * @typedef {object} Report
+ * @property {string} from
+ * @property {string} to
+ * @property {string} zone
+ * @property {Uptime} total
+ * @property {{ instance: string, uptime: Uptime, outages: number }[]} instances
+ * @property {{ date: string, uptime: Uptime }[]} days
+ * @property {Outage[]} outages
+ * @property {number} outageCount
+ * @property {Verification[]} verifications
+ * @property {number} verificationCount
+ * @property {string[]} missingNodes
+ */
+
+/**
+ * Returns the path of a report whose days are those of the browser's time zone.
+ * @param {Record<string, string>} query
+ */
+export function reportPath(query) {
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return `availability?${new URLSearchParams({ ...query, zone: !zone || zone === "Etc/Unknown" ? "UTC" : zone })}`;
+}
+
+/** @param {Uptime} uptime */
+const percent = (uptime) => uptime.percent === null ? t("availability.unknown") : `${number(uptime.percent, 3)} %`;
+
+/** @param {Report} report */
+export function summary({ total, outageCount, instances, missingNodes }) {
+  const recorded = total.upMillis + total.downMillis;
+  const share = Math.floor(1000 * recorded / (recorded + total.unknownMillis)) / 10;
+  return [
+    h("dl", { class: "dash-figures" }, [
+      ["availability.percent", percent(total)],
+      ["availability.outages", recorded > 0 ? number(outageCount) : "–"],
+      ["availability.down", recorded > 0 ? span(total.downMillis) : "–"],
+    ].map(([label, value]) => h("div", {}, h("dt", {}, t(label)), h("dd", {}, value)))),
+    recorded === 0 ? hint(t("availability.no-records"))
+      : total.unknownMillis > 0 && hint(t("availability.partial", { percent: share > 0 ? number(share, 1) : `< ${number(0.1, 1)}` })),
+    instances.length > 1 && hint(t("availability.summed", { number: number(instances.length) })),
+    missingNodes.length > 0 && h("p", {}, state("warn", t("availability.missing", { nodes: missingNodes.join(", ") }))),
+  ];
+}
+
+/**
+ * @param {Report} report
+ * @returns {import("./chart.js").ChartData}
+ */
+export function downtimeChart({ days }) {
+  /** @param {Uptime} uptime */
+  const unknown = ({ upMillis, downMillis, unknownMillis }) => 100 * unknownMillis / (upMillis + downMillis + unknownMillis || 1);
+  return {
+    type: "bar",
+    description: t("availability.chart"),
+    labels: days.map((day) => shortDate(day.date)),
+    series: [
+      { label: t("availability.down"), colour: "--alarm", values: days.map(({ uptime }) => uptime.percent === null ? null : uptime.downMillis / 1000) },
+      { label: t("availability.unknown"), colour: "--line", background: true, values: days.map((day) => Math.round(unknown(day.uptime))) },
+    ],
+    format: (seconds) => span(seconds * 1000),
+    leastMaximum: 10,
+  };
+}
+
+const UPTIME_COLUMNS = ["availability.percent", "availability.up", "availability.down", "availability.unknown"];
+
+/** @param {Uptime} uptime */
+const uptimeCells = (uptime) => [percent(uptime), span(uptime.upMillis), span(uptime.downMillis), span(uptime.unknownMillis)];
+
+/** @param {Report} report */
+export function dayTable({ days }) {
+  return chartTable(["availability.date", ...UPTIME_COLUMNS], days.map((day) => [shortDate(day.date), ...uptimeCells(day.uptime)]));
+}
+
+/** @param {Report} report */
+export function instanceTable({ instances }) {
+  return table(["dashboard.instance", ...UPTIME_COLUMNS, "availability.outages"],
+    instances.map((one) => [one.instance, ...uptimeCells(one.uptime), one.uptime.percent === null ? "–" : number(one.outages)]));
+}
+
+/** @param {Outage} outage */
+function cause(outage) {
+  const move = outage.move && t("availability.move", { move: t(`availability.move-${outage.move}`), reason: word("reason", outage.reason) });
+  const why = (!move || outage.cause !== "FAILED") && t(`availability.cause-${outage.cause}`);
+  return [why, move].filter(Boolean).map((text) => h("div", {}, text));
+}
+
+/** @param {Report} report */
+export function outageTable({ outages, total }) {
+  if (outages.length === 0) {
+    return hint(t(total.percent === null ? "availability.no-records" : "availability.no-outages"));
+  }
+  return table(["availability.start", "dashboard.instance", "availability.duration", "availability.cause"], outages.map((one) => [
+    dateAndTime(one.from), one.instance,
+    [span(one.millis), one.to === null && h("div", {}, state("alarm", t("availability.ongoing")))], cause(one),
+  ]));
+}
