@@ -106,7 +106,7 @@ public final class Foreground {
             return ExitCode.DONE;
         } catch (IOException | RuntimeException e) {
             System.getLogger(Foreground.class.getName())
-                    .log(System.Logger.Level.ERROR, name + " did not end in good order", e);
+                    .log(System.Logger.Level.ERROR, name + " did not stop gracefully", e);
             return ExitCode.FAILED;
         }
     }

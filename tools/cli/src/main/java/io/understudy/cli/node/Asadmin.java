@@ -59,7 +59,7 @@ final class Asadmin {
             int status = process.waitFor();
             if (status != 0) {
                 throw new IOException(
-                        "asadmin ended with status " + status + ": " + String.join(" ", lines));
+                        "asadmin exited with status " + status + ": " + String.join(" ", lines));
             }
             return lines;
         } catch (InterruptedException e) {

@@ -208,7 +208,7 @@ public final class DataDirectory implements AutoCloseable {
             lock.close();
         } catch (IOException e) {
             System.getLogger(DataDirectory.class.getName())
-                    .log(System.Logger.Level.WARNING, "cannot give back the lock of " + path, e);
+                    .log(System.Logger.Level.WARNING, "cannot release the lock of " + path, e);
         }
     }
 }

@@ -239,7 +239,7 @@ final class Launcher {
             try {
                 open.pop().close();
             } catch (Exception e) {
-                LOG.log(System.Logger.Level.WARNING, "cannot close in good order", e);
+                LOG.log(System.Logger.Level.WARNING, "cannot shut down gracefully", e);
             }
         }
         closed.countDown();

@@ -211,12 +211,12 @@ record NodeRole(
             }
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "the node does not stop in good order ({0}); it is ended by SIGTERM",
+                    "the node did not stop gracefully ({0}); sending SIGTERM",
                     answer.statusCode());
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "the node cannot be asked to stop ({0}); it is ended by SIGTERM",
+                    "the stop request failed ({0}); sending SIGTERM",
                     e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

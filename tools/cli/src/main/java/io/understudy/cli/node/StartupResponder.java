@@ -45,7 +45,7 @@ final class StartupResponder implements AutoCloseable {
         this.http = ServerSocketChannel.open();
         this.control = ServerSocketChannel.open();
         // No problem details: the command takes a 503 without a code as a reason to ask the peer.
-        String body = "The node " + node + " is starting. Ask again in a few seconds.\n";
+        String body = "The node " + node + " is starting. Retry in a few seconds.\n";
         this.response =
                 ("HTTP/1.1 503 Service Unavailable\r\nRetry-After: 2\r\nConnection: close\r\n"
                                 + "Cache-Control: no-store\r\nContent-Type: text/plain\r\n"

@@ -20,7 +20,7 @@ public final class Durations {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no duration: write for example 500ms, 30s, 5m or 2h");
+                    "'" + text + "' is not a duration: use for example 500ms, 30s, 5m or 2h");
         }
         long number = Long.parseLong(parts.group(1));
         return switch (parts.group(2)) {

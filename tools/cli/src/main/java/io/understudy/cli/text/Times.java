@@ -50,7 +50,7 @@ public final class Times {
                     ? OffsetDateTime.parse(plain)
                     : LocalDateTime.parse(plain).atZone(now.getZone()).toOffsetDateTime();
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException("'" + text + "' is no moment", e);
+            throw new IllegalArgumentException("'" + text + "' is not a time", e);
         }
     }
 }

@@ -162,7 +162,7 @@ public final class Authorities {
                     .map(X509Certificate.class::cast)
                     .toList();
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " holds no certificate that can be read", e);
+            throw new IOException(file + " contains no readable certificate", e);
         }
     }
 
