@@ -31,6 +31,7 @@ import io.understudy.cli.demo.DemoWriterCommand;
 import io.understudy.cli.devices.DevicesCommand;
 import io.understudy.cli.explain.ExplainCommand;
 import io.understudy.cli.explain.ReplayCommand;
+import io.understudy.cli.help.CommandList;
 import io.understudy.cli.help.CompletionCommand;
 import io.understudy.cli.help.ManualCommand;
 import io.understudy.cli.help.UsageErrors;
@@ -100,6 +101,7 @@ public final class Main {
             line.addSubcommand(new RadiusCommand(console));
         } else {
             addAll(line, console);
+            CommandList.install(line, console.messages());
         }
         line.setResourceBundle(console.messages().bundle());
         line.setOut(writer(console.out()));
@@ -145,7 +147,8 @@ public final class Main {
         line.addSubcommand(new ReplayCommand(console));
         line.addSubcommand("switchover", new MoveCommand(console, "switchover"));
         line.addSubcommand(new FailoverCommand(console));
-        line.addSubcommand("fallback", new MoveCommand(console, "fallback"));
+        line.addSubcommand("failback", new MoveCommand(console, "fallback"));
+        line.addSubcommand("fallback", hidden(new MoveCommand(console, "fallback")));
         line.addSubcommand("recover", new ActionCommand(console, "recover"));
         line.addSubcommand(new HoldCommand(console));
         line.addSubcommand(new ReleaseCommand(console));
@@ -173,9 +176,9 @@ public final class Main {
         line.addSubcommand("service", services);
         ServiceCommands.add(line, console);
         line.addSubcommand(new LogCommand(console));
-        line.addSubcommand(new StandInCommand(console));
+        line.addSubcommand(hidden(new StandInCommand(console)));
         line.addSubcommand(new ReadmitCommand(console));
-        CommandLine store = new CommandLine(new CommandGroup());
+        CommandLine store = hidden(new CommandGroup());
         store.addSubcommand(new StoreResetCommand(console));
         line.addSubcommand("store", store);
         PeopleCommands.add(line, console);
@@ -185,6 +188,13 @@ public final class Main {
         AaaCommands.addTo(line, console);
         line.addSubcommand(new CompletionCommand(console));
         line.addSubcommand(new ManualCommand(console));
+    }
+
+    /** Returns a command that is kept for old scripts: it works, but no help lists it. */
+    private static CommandLine hidden(Object command) {
+        CommandLine line = new CommandLine(command);
+        line.getCommandSpec().usageMessage().hidden(true);
+        return line;
     }
 
     private static int wrongUsage(ParameterException e, Console console) {

@@ -202,6 +202,17 @@ class CommandsTest {
                 node.calls().get(0));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"failback", "fallback"})
+    void failbackAndItsFormerNameUseTheSameRoute(String command) {
+        String route = "POST /api/v1/instances/nms/fallback";
+        node.answers(route, 202, RUNNING.replace("RUNNING", "DONE"));
+        assertEquals(ExitCode.DONE, terminal.run(command, "nms", "--accept-loss"), terminal.err());
+        assertEquals(
+                List.of(route + " {\n  \"acceptLoss\" : true,\n  \"comment\" : \"\"\n}"),
+                node.calls());
+    }
+
     @Test
     void stillInProgressWhenTheWaitEnds() {
         node.answers(SWITCH, 202, RUNNING).answers("GET /api/v1/operations/7", 200, RUNNING);
@@ -344,6 +355,24 @@ class CommandsTest {
         assertTrue(terminal.out().contains("+ campus"), terminal.out());
         assertTrue(terminal.out().contains("2.5"), terminal.out());
         assertEquals("PUT /api/v1/configuration?dryRun=false group: campus", node.calls().get(2));
+    }
+
+    @Test
+    void applyPrintsALongChangeAsABlockButNotInJson() throws IOException {
+        String file = Files.writeString(directory.resolve("g.yaml"), "group: campus\n").toString();
+        String change =
+                "+ campus: {nodes: [alpha, beta], failover: automatic, fallback: manual,"
+                        + " assignment: balanced}";
+        node.answers(APPLY + true, 200, "{\"version\":\"2.4\",\"differences\":[\"" + change + "\"]}")
+                .answers(APPLY + false, 200, "{\"version\":\"2.5\"}");
+        String block = "  + campus:\n  +   nodes: [alpha, beta]\n  +   failover: automatic\n";
+        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file, "--dry-run"));
+        assertTrue(terminal.out().startsWith(block), terminal.out());
+        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file));
+        assertTrue(terminal.out().startsWith(block), terminal.out());
+        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file, "--dry-run", "--json"));
+        assertTrue(terminal.out().startsWith("{"), terminal.out());
+        assertTrue(terminal.out().contains('"' + change + '"'), terminal.out());
     }
 
     @Test

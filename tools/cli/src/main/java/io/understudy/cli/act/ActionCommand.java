@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code understudy switchover}, {@code fallback}, {@code recover} and {@code db resync}: asks a
+ * {@code understudy switchover}, {@code failback}, {@code recover} and {@code db resync}: asks a
  * node to do something with an instance, and waits for it if told to.
  */
 public class ActionCommand extends RemoteCommand {

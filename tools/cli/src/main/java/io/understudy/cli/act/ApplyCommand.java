@@ -5,6 +5,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.text.DiffLines;
 import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -97,7 +98,7 @@ public final class ApplyCommand extends RemoteCommand {
     }
 
     private void show(JsonNode difference) {
-        changes(difference).forEach(line -> console.out().println("  " + line.asText()));
+        changes(difference).forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
         console.out().flush();
     }
 

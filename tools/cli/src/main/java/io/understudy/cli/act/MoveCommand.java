@@ -3,7 +3,7 @@ package io.understudy.cli.act;
 import io.understudy.cli.Console;
 import picocli.CommandLine.Option;
 
-/** {@code understudy switchover} and {@code fallback}: planned moves. */
+/** {@code understudy switchover} and {@code failback}: planned moves. */
 public final class MoveCommand extends ActionCommand {
 
     @Option(names = "--accept-loss", descriptionKey = "move.accept-loss")

@@ -3,6 +3,7 @@ package io.understudy.cli.act;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.remote.RestPath;
+import io.understudy.cli.text.DiffLines;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Parameters;
@@ -24,7 +25,7 @@ abstract class ShapeCommand extends ChangeCommand {
 
     @Override
     final void tellPeople(JsonNode answer) {
-        answer.path("differences").forEach(line -> console.out().println("  " + line.asText()));
+        answer.path("differences").forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
         console.out().flush();
         List<String> nodes = new ArrayList<>();
         answer.path("nodes").forEach(n -> nodes.add(n.asText()));

@@ -7,6 +7,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.act.OperatorConsent;
 import io.understudy.cli.remote.NodeClient;
+import io.understudy.cli.text.DiffLines;
 import io.understudy.cli.text.Durations;
 import java.time.Duration;
 import java.util.function.Function;
@@ -85,7 +86,7 @@ abstract class ChangeCommand extends ServiceCommand {
         if (!change.path("changed").asBoolean()) {
             console.say("services.unchanged");
         }
-        change.path("changes").forEach(line -> console.out().println("  " + line.asText()));
+        change.path("changes").forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
         change.path("warnings").forEach(line -> console.out().println("! " + line.asText()));
         console.out().flush();
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Terminal;
+import io.understudy.cli.text.Columns;
 import io.understudy.cli.text.CommandTexts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,39 @@ class HelpTest {
         Terminal user = new Terminal(Map.of(), CommandTexts.locale(language));
         assertEquals(ExitCode.USAGE, user.run("explode"));
         assertTrue(user.errors().get(0).contains(said), user.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "en,Failover and maintenance:",
+        "zh_CN,故障转移与维护：",
+        "zh_TW,容錯移轉與維護：",
+        "ko,장애 조치 및 유지 관리:",
+        "ja,フェールオーバーとメンテナンス:"
+    })
+    void helpListsEveryVisibleCommandOnceUnderAHeading(String language, String heading) {
+        Terminal user = new Terminal(Map.of(), CommandTexts.locale(language));
+        assertEquals(ExitCode.DONE, user.run("manual"), user.err());
+        List<String> documented = names("^\\.SS \"([a-z-]+)(?! [a-z])[ \"]", user.out());
+        assertEquals(ExitCode.DONE, user.run("--help"), user.err());
+        assertEquals(documented, names("^  ([a-z][a-z-]+)  +\\S", user.out()));
+        assertTrue(documented.contains("failback"), documented::toString);
+        assertTrue(user.out().contains("\n\n" + heading + "\n  switchover "), user.out());
+        user.out().lines().forEach(line -> assertTrue(Columns.width(line) <= 80, line));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fallback", "stand-in", "store"})
+    void commandForOldScriptsIsUnlistedButHasItsOwnHelp(String command) {
+        assertEquals(ExitCode.DONE, terminal.run("--help"));
+        assertFalse(terminal.out().contains("  " + command + " "), terminal.out());
+        assertEquals(ExitCode.DONE, terminal.run(command, "--help"));
+        assertTrue(terminal.out().contains("Usage: understudy " + command), terminal.out());
+    }
+
+    private static List<String> names(String pattern, String text) {
+        Matcher lines = Pattern.compile(pattern, Pattern.MULTILINE).matcher(text);
+        return lines.results().map(found -> found.group(1)).sorted().toList();
     }
 
     @Test
