@@ -49,6 +49,7 @@ final class HeadlineValues {
             values.put("comment", hold.reason());
             values.put("until", hold.until());
         }
+        ServiceHealth.stoppedBy(o).ifPresent(by -> values.put("stopper", person(by)));
         values.put("problem", Messages.part(String.valueOf(o.view().redundancyProblem())));
         o.unsteady().ifPresent(s -> values.put("service", s.name()));
         i.waiting().stream()

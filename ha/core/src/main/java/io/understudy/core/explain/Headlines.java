@@ -56,7 +56,7 @@ public final class Headlines {
                     new HeadlineRow("no-majority", ALARM, Headlines::isWithoutMajority)
                             .since(Observed.UNSERVED, "LEASE_LOST", Observed.SILENCE)
                             .why("why.no-majority")
-                            .next("next.no-majority"),
+                            .next(Headlines::restoreMajority),
                     // It is moved, tried again and given up in turn: that is one situation.
                     new HeadlineRow("service-unsteady", ALARM, Headlines::isUnsteady)
                             .since("SERVICE_ENDED:first")
@@ -158,6 +158,7 @@ public final class Headlines {
                             .next("next.held")
                             .remedy(o -> Headline.RELEASE),
                     ofServices("service-stopped", ALARM, ServiceHealth::stopped)
+                            .what(Headlines::stoppedService)
                             .since("OPERATOR_REQUEST:stop")
                             .trouble(o -> Optional.empty())
                             .why("why.service-stopped")
@@ -165,12 +166,12 @@ public final class Headlines {
                             .remedy(o -> Headline.START_SERVICE),
                     // From here on clients are served. Faults come before what passes by itself.
                     new HeadlineRow("home-down", WARN, o -> o.away() && isStandbyDown(o))
-                            .what(o -> o.lastBut("what.home-down", "what.alone-last"))
+                            .what(o -> withoutStandby(o, "what.home-down"))
                             .since(Observed.SILENCE)
                             .why(Headlines::lost)
                             .next(Headlines::bringBack),
                     new HeadlineRow("standby-down", WARN, Headlines::isStandbyDown)
-                            .what(o -> o.lastBut("what.standby-down", "what.alone-last"))
+                            .what(o -> withoutStandby(o, "what.standby-down"))
                             .since(Observed.SILENCE)
                             .why(Headlines::lost)
                             .next(Headlines::bringBack),
@@ -405,6 +406,30 @@ public final class Headlines {
 
     private static String bringBack(Observed o) {
         return LostMember.in(o).map(LostMember::wayBack).orElse("next.wait");
+    }
+
+    /** Without its standby, an instance that stores data writes it to one node only. */
+    private static String withoutStandby(Observed o, String key) {
+        String what = o.lastBut(key, "what.alone-last");
+        return StandbyReadiness.hasData(o) ? what + "-one-copy" : what;
+    }
+
+    /** Of two missing voters, names the one to start if that is known to be all it needs. */
+    private static String restoreMajority(Observed o) {
+        List<String> missing = o.voters(false);
+        boolean either =
+                missing.size() == 2
+                        && LostMember.in(o)
+                                .filter(lost -> missing.contains(lost.member().name()))
+                                .filter(lost -> lost.wayBack().equals("next.start-member"))
+                                .isPresent();
+        return either ? "next.no-majority-either" : "next.no-majority";
+    }
+
+    private static String stoppedService(Observed o) {
+        return ServiceHealth.stoppedBy(o).isPresent()
+                ? "what.service-stopped-by"
+                : "what.service-stopped";
     }
 
     private static String moved(Observed o) {

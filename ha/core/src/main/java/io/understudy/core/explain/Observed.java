@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param unserved milliseconds since a node served the instance last; null: one does, or never did
  * @param changed whose change of configuration went shortly before: {@code changer}, {@code parts}
  *     and {@code seconds}; empty: none did
+ * @param stoppedBy who last asked to stop each service, by service name
  * @param traits what else the instance's configuration says
  */
 public record Observed(
@@ -31,6 +32,7 @@ public record Observed(
         Map<String, Long> ages,
         Long unserved,
         Map<String, String> changed,
+        Map<String, String> stoppedBy,
         InstanceTraits traits) {
 
     /** In place of an event's code: for how long the member lost last has not been heard. */
@@ -49,6 +51,7 @@ public record Observed(
         words = List.copyOf(words);
         ages = Map.copyOf(ages);
         changed = Map.copyOf(changed);
+        stoppedBy = Map.copyOf(stoppedBy);
     }
 
     /** Returns how long ago the newest event of a code was; null where that is not known. */

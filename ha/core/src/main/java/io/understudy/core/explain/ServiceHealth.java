@@ -2,6 +2,7 @@ package io.understudy.core.explain;
 
 import io.understudy.core.view.ClusterView.Service;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -36,6 +37,11 @@ final class ServiceHealth {
     /** Services that clients depend on, and that an operator stopped. */
     static List<Service> stopped(Observed o) {
         return where(o, s -> clientsDependOn(o, s) && isStoppedByHand(s));
+    }
+
+    /** Returns who stopped the first of the {@link #stopped} services, if that is known. */
+    static Optional<String> stoppedBy(Observed o) {
+        return stopped(o).stream().findFirst().map(s -> o.stoppedBy().get(s.name()));
     }
 
     /** Whether a service that clients depend on has failed. */

@@ -56,7 +56,8 @@ final class StandbyReadiness {
                                 d -> "SYNCHRONOUS".equals(d.replication()) && !d.standbyAttached());
     }
 
-    private static boolean hasData(Observed o) {
+    /** Whether the instance has data that is replicated or backed up to the standby. */
+    static boolean hasData(Observed o) {
         return !"NONE".equals(o.instance().protection());
     }
 

@@ -38,6 +38,8 @@ final class Seen {
     private Long unserved;
     private String reason;
     private Map<String, String> changed = Map.of();
+    private Map<String, String> stoppedBy = Map.of();
+    private String protection = "SYNCHRONOUS";
 
     private List<String> inSync = List.of("alpha", "beta");
     private final List<ClusterView.Waiting> waiting = new ArrayList<>();
@@ -251,6 +253,16 @@ final class Seen {
         return this;
     }
 
+    Seen stopRequested(String service, String who) {
+        stoppedBy = Map.of(service, who);
+        return this;
+    }
+
+    Seen withoutData() {
+        protection = "NONE";
+        return this;
+    }
+
     Seen endingAgain(String service, String node, int times, int status) {
         String how = ServiceEnd.said(status);
         services.add(
@@ -357,7 +369,7 @@ final class Seen {
                         reason != null ? reason : "beta".equals(active) ? "PEER_DOWN" : "NORMAL",
                         parked,
                         hold,
-                        "SYNCHRONOUS",
+                        protection,
                         inSync,
                         "beta",
                         true,
@@ -440,6 +452,7 @@ final class Seen {
                                 ages,
                                 unserved,
                                 changed,
+                                stoppedBy,
                                 new InstanceTraits(onBoth, asynchronous)));
         return Explainer.explain(
                 view,

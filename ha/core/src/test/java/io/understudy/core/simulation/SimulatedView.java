@@ -136,7 +136,7 @@ final class SimulatedView {
                         null);
         InstanceTraits traits = new InstanceTraits(Set.of(), false);
         return new Observed(
-                view, group, instance, "normal", words, Map.of(), null, Map.of(), traits);
+                view, group, instance, "normal", words, Map.of(), null, Map.of(), Map.of(), traits);
     }
 
     private static ClusterView.Member member(String name) {

@@ -13,11 +13,13 @@ public final class EventTimes {
 
     private static final int RECALLED = 500;
     private static final String CLUSTER = "";
+    private static final String STOP = "stop ";
 
     /** A service that fails again so soon does so for the same reason, on whichever node. */
     private static final Duration SAME = Duration.ofMinutes(10);
 
     private final Map<String, Map<String, Instant>> newest = new HashMap<>();
+    private final Map<String, Map<String, String>> stoppedBy = new HashMap<>();
 
     /**
      * Takes an event; those of an operator's request also by what was asked for, and the first of
@@ -37,7 +39,19 @@ public final class EventTimes {
         String asked = event.details() == null ? null : event.details().get("operation");
         if (asked != null) {
             codes.put(event.code() + ":" + asked.split(" ")[0], time);
+            if (event.code().equals("OPERATOR_REQUEST") && asked.startsWith(STOP)) {
+                stoppedBy
+                        .computeIfAbsent(event.instance(), instance -> new HashMap<>())
+                        .compute(
+                                asked.substring(STOP.length()),
+                                (service, earlier) -> event.details().get("by"));
+            }
         }
+    }
+
+    /** Returns who last asked to stop each service of an instance, by service name. */
+    synchronized Map<String, String> stoppedBy(String instance) {
+        return Map.copyOf(stoppedBy.getOrDefault(instance, Map.of()));
     }
 
     /** Takes what was logged before this process began. */

@@ -81,6 +81,7 @@ public final class HeadlineFacts {
                                         .map(TimeUnit.NANOSECONDS::toMillis)
                                         .orElse(null),
                                 changes.before(name),
+                                events.stoppedBy(instance.name()),
                                 sighting.traits()));
         if (Gravity.valueOf(headline.gravity()).compareTo(Gravity.BUSY) < 0) {
             lastWell.put(name, now);

@@ -40,4 +40,19 @@ class EventTimesTest {
         ended(60, 1);
         assertEquals(1, minutesSinceFirst(61));
     }
+
+    private void request(String code, String operation, String by) {
+        Map<String, String> details = Map.of("operation", operation, "by", by);
+        times.happened(new EventView(1, NOON.toString(), "alpha", "nms", "INFO", code, details, ""));
+    }
+
+    @Test
+    void theLatestStopRequestNamesWhoStoppedAService() {
+        request("OPERATOR_REQUEST", "stop web", "ann");
+        request("OPERATOR_REQUEST", "stop web", "li.wei");
+        request("OPERATOR_REFUSED", "stop web", "bob");
+        request("OPERATOR_REQUEST", "restart reports", "bob");
+        assertEquals(Map.of("web", "li.wei"), times.stoppedBy("nms"));
+        assertEquals(Map.of(), times.stoppedBy("other"));
+    }
 }
