@@ -2,7 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, query, save, send } from "../page/form.js";
-import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
+import { loadState, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { cell, head } from "../page/parts.js";
@@ -44,7 +44,7 @@ function devices() {
 function draw() {
   $("name").textContent = t("aaa.devices");
   document.title = `${t("aaa.devices")} – Understudy`;
-  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, complaints(model)), ...(may("aaa.read") ? [
+  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)), ...(may("aaa.read") ? [
     h("form", { id: "search", class: "card find", role: "search", "aria-label": t("aaa.devices") },
       h("label", {}, h("span", {}, t("aaa.find-device")), h("input", { type: "search", id: "find", value: model.text })),
       h("button", { type: "submit" }, t("aaa.search"))),

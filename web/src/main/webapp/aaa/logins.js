@@ -2,7 +2,7 @@
 
 import { h, morph } from "../page/dom.js";
 import { $, field, form, query, send } from "../page/form.js";
-import { complaints, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
+import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
@@ -164,7 +164,7 @@ function draw() {
   $("name").textContent = t("aaa.logins");
   document.title = `${t("aaa.logins")} – Understudy`;
   morph($("all"), h("main", { id: "all", hidden: $("all").hidden },
-    h("div", { class: "notes", role: "alert", "data-key": "notes" }, complaints(model)),
+    h("div", { class: "notes", role: "alert", "data-key": "notes" }, loadState(model)),
     may("aaa.read") && [search(), contents(), may("aaa.users.change") && trial()]));
 }
 

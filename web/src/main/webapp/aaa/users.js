@@ -2,7 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, query, save, send } from "../page/form.js";
-import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
+import { loadState, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
@@ -77,7 +77,7 @@ function unverifiedAccounts() {
 function draw() {
   $("name").textContent = t("aaa.users");
   document.title = `${t("aaa.users")} – Understudy`;
-  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, complaints(model)), ...(may("aaa.read") ? [
+  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)), ...(may("aaa.read") ? [
     h("form", { id: "search", class: "card find", role: "search", "aria-label": t("aaa.users") },
       h("label", {}, h("span", {}, t("aaa.find-user")), h("input", { type: "search", id: "find", value: model.text })),
       h("label", { class: "check" }, h("input", { type: "checkbox", id: "guests", checked: model.guests }), " ", t("aaa.only-guests")),

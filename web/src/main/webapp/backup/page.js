@@ -3,6 +3,7 @@
 import { buttons, openDialog } from "../page/dialog.js";
 import { h, morph } from "../page/dom.js";
 import { complaints, openPage, pause, refused } from "../page/frame.js";
+import { loading } from "../page/loading.js";
 import { may } from "../page/me.js";
 import { Refusal, isSignedIn } from "../page/node.js";
 import { download, request } from "../page/request.js";
@@ -47,7 +48,7 @@ function draw() {
   // The banner already reports a failed backup.
   const run = running() ?? (model.run?.id === status?.lastFailure?.id && status?.state === "FAILED" ? null : model.run);
   morph(document.getElementById("all"), h("main", { id: "all" },
-    status ? statusBanner(status, busy) : !silent && h("p", { class: "label" }, t("page.loading")),
+    status ? statusBanner(status, busy) : !silent && loading(),
     h("div", { class: "notes", role: "status", "data-key": "notes" }, complaints(model), run && runNote(run)),
     list && archiveCard(list, busy, downloads),
     schedule.render(),
@@ -87,7 +88,7 @@ async function refresh() {
 async function poll() {
   for (let round = 1; ; round++) {
     await pause(POLL_MILLIS);
-    if (isSignedIn() && !document.hidden && (running() || round % IDLE_POLLS === 0)) {
+    if (isSignedIn() && !document.hidden && (running() || model.silent || round % IDLE_POLLS === 0)) {
       await refresh();
     }
   }

@@ -1,5 +1,6 @@
 // The sections of the Cluster backup page that only display data.
 
+import { commandBlock, withCommands } from "../page/command.js";
 import { h } from "../page/dom.js";
 import { may } from "../page/me.js";
 import { cell, head, sign } from "../page/parts.js";
@@ -33,7 +34,7 @@ export function statusBanner(status, busy) {
     h("div", {},
       h("h2", {}, headline(status)),
       state === "FAILED" ? [
-        h("p", {}, lastFailure?.error, " ", lastFailure?.next),
+        h("p", {}, lastFailure?.error, " ", withCommands(lastFailure?.next)),
         lastSuccess && h("p", {}, headline({ ...status, state: "OK" })),
       ] : warningLines(lastSuccess?.warnings),
       state === "NONE" && h("p", {}, t("clusterbackup.contents")),
@@ -48,7 +49,7 @@ export function runNote({ kind, state, node, archive, bytes: size, error, next }
     h("div", {},
       h("p", {}, h("strong", {}, t(`clusterbackup.${kind}-${state}`, { node, archive: archive ?? "" })), " ",
         state === "RUNNING" && h("span", { "aria-hidden": "true" }, h("progress"), " ", bytes(size))),
-      error && h("p", {}, error, " ", next)));
+      error && h("p", {}, error, " ", withCommands(next))));
 }
 
 /**
@@ -84,7 +85,7 @@ export function archiveCard({ archives, unreachable }, busy, downloads) {
 /** @param {string} [file] the newest archive */
 export function restoreCard(file = "FILE") {
   /** @type {(label: string, line: string) => unknown} */
-  const command = (label, line) => [h("p", {}, t(label)), h("pre", { class: "line" }, line)];
+  const command = (label, line) => [h("p", {}, t(label)), commandBlock(line)];
   const restore = `understudy cluster-backup restore ${file} --passphrase-file passphrase.txt`;
   return h("section", { class: "card restore", "data-key": "restore", "aria-label": t("clusterbackup.restore") },
     h("h2", {}, t("clusterbackup.restore")),

@@ -3,7 +3,7 @@
 
 import { h, morph } from "../page/dom.js";
 import { $, form, query, send } from "../page/form.js";
-import { complaints, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
+import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
@@ -108,7 +108,7 @@ function draw() {
   $("name").textContent = t("devices.both");
   document.title = `${t("devices.both")} – Understudy`;
   morph($("all"), h("main", { id: "all", hidden: $("all").hidden },
-    h("div", { class: "notes", role: "alert", "data-key": "notes" }, complaints(model)), may("devices.read") && contents()));
+    h("div", { class: "notes", role: "alert", "data-key": "notes" }, loadState(model)), may("devices.read") && contents()));
 }
 
 async function act(work) {

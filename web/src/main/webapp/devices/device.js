@@ -2,7 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { form, query, send } from "../page/form.js";
-import { complaints, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
+import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { cell, head } from "../page/parts.js";
@@ -137,7 +137,7 @@ function draw() {
   const title = model.device?.name ?? t("devices.inventory");
   document.title = `${title} – Understudy`;
   document.getElementById("name")?.replaceChildren(title);
-  document.getElementById("all")?.replaceChildren(h("div", { class: "notes", role: "alert" }, complaints(model)),
+  document.getElementById("all")?.replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)),
     ...(model.device ? [summary(model.device), ...(model.shown ? [differences(model.shown)] : []), versions()] : []));
 }
 

@@ -4,7 +4,7 @@
 import { buttons, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { $, field, form, inPath, query, save, send } from "../page/form.js";
-import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
+import { loadState, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
@@ -84,7 +84,7 @@ const groupChoices = (none) => [["", t(none)], ...model.groups.map((one) => [one
 function draw() {
   $("name").textContent = t("devices.inventory");
   document.title = `${t("devices.inventory")} – Understudy`;
-  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, complaints(model)), ...(may("devices.read") ? [
+  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)), ...(may("devices.read") ? [
     h("form", { id: "search", class: "card find", role: "search", "aria-label": t("devices.inventory") },
       h("label", {}, h("span", {}, t("devices.find")), h("input", { type: "search", id: "find", value: model.text })),
       choice("find-group", "devices.groups", groupChoices("devices.all-groups"), model.group),

@@ -1,7 +1,9 @@
 // The page that says what runs here, and what it is made of.
 
+import { command } from "./command.js";
 import { h, morph } from "./dom.js";
 import { complaints, openPage, readUntilAnswered } from "./frame.js";
+import { loading } from "./loading.js";
 import { ask, isSignedIn } from "./node.js";
 import { cell, head } from "./parts.js";
 import { t } from "./text.js";
@@ -17,12 +19,12 @@ function page() {
   const { about, view } = model;
   return h("main", { id: "all" },
     h("div", { class: "notes", role: "status" }, complaints(model)),
-    !about ? h("p", { class: "label" }, model.silent ? "" : t("page.loading")) : [
+    !about ? !model.silent && loading() : [
       h("section", { class: "card", "aria-label": t("about.title") },
         h("h2", {}, "Understudy ", view.version),
         h("p", {}, t("about.what")),
         h("dl", {}, fact("about.licence", about.licence), fact("about.server", about.server), fact("about.java", about.java),
-          fact("about.rest", h("a", { href: "openapi" }, "/openapi")), fact("about.docs", h("code", {}, "understudy help"), ", ", h("code", {}, "docs/")))),
+          fact("about.rest", h("a", { href: "openapi" }, "/openapi")), fact("about.docs", command("understudy help"), ", ", h("code", {}, "docs/")))),
       h("section", { class: "card", "aria-label": t("about.members") },
         h("h2", {}, t("about.members")),
         h("table", {}, head("members.name", "members.version", "about.java", "about.system"),

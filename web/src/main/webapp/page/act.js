@@ -1,5 +1,6 @@
 // What operators do to an instance: each act says first what it costs, and is followed to its end.
 
+import { command } from "./command.js";
 import { moveLoss } from "./copies.js";
 import { lastCopy, lastCopyLoss } from "./lastcopy.js";
 import { may } from "./me.js";
@@ -145,7 +146,7 @@ function confirmation(kind, instance, can, moves, copies) {
       h("input", { type: "checkbox", id: "ask-loss" }), " ",
       h("span", {}, t("action.skip-last-copy"), " ", h("small", {}, moveLoss(copies, can.target)))),
     h("details", {}, h("summary", {}, t("cost.command")),
-      h("code", {}, `understudy ${kind.toLowerCase()} ${instance.name}${can.loss ? " --accept-loss" : ""}`)),
+      command(`understudy ${kind === "FALLBACK" ? "failback" : kind.toLowerCase()} ${instance.name}${can.loss ? " --accept-loss" : ""}`)),
     buttons(t("action.now", values), true),
   ];
 }

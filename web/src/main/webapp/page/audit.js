@@ -1,34 +1,29 @@
-// Who changed what: a section of the page of accounts. It is read when the page is opened, and when it is searched.
+// The audit log. It is read when the page is opened, and when it is searched.
 
 import { h } from "./dom.js";
+import { actions, button, openListing, table } from "./listing.js";
 import { ask, credentials } from "./node.js";
-import { cell, head } from "./parts.js";
 import { clock, has, t } from "./text.js";
 
 const MOST = 25;
 const WHEN = { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", second: "2-digit" };
 
-const model = { text: "", records: [], next: "", silent: [] };
+const model = { text: "", records: [], next: "", unanswered: [], silent: null, problem: null };
 
 function query(values) {
   return new URLSearchParams(Object.entries(values).filter(([, value]) => value !== "")).toString();
 }
 
 // Begins anew with what is searched for, or goes on with what is older.
-export async function readAudit(text = model.text, after = "") {
-  const page = await ask(`audit?${query({ text, after, limit: MOST })}`, {}, 10000);
-  model.text = text;
+async function read(after = "") {
+  const page = await ask(`audit?${query({ text: model.text, after, limit: MOST })}`, {}, 10000);
   model.records = after === "" ? page.records : [...model.records, ...page.records];
   model.next = page.next;
-  model.silent = page.silent;
-}
-
-export function readOlder() {
-  return readAudit(model.text, model.next);
+  model.unanswered = page.silent;
 }
 
 // Saves what is searched for as a file for spreadsheets; the node notes who took it.
-export async function saveAudit() {
+async function saveAudit() {
   const answer = await fetch(`api/v1/audit?${query({ text: model.text })}`,
     { headers: { Accept: "text/csv", ...credentials() }, signal: AbortSignal.timeout(120000) });
   if (!answer.ok) {
@@ -55,16 +50,22 @@ function outcome(record) {
   return `${has(key) ? t(key) : record.outcome}${record.times > 1 ? ` ×${record.times}` : ""}`;
 }
 
-export function audit(button) {
-  return h("section", { class: "card", "aria-label": t("audit.title") },
-    h("h2", {}, t("audit.title")),
-    h("form", { id: "audit-search" },
-      h("label", {}, h("span", {}, t("audit.search")), " ", h("input", { id: "audit-text", type: "search", value: model.text }))),
-    model.silent.map((member) => h("p", { class: "note warn" }, t("audit.silent", { member }))),
-    model.records.length === 0 ? h("p", {}, t("audit.none")) : h("table", {},
-      head("audit.when", "audit.who", "audit.what", "audit.change", "audit.outcome"),
-      h("tbody", {}, model.records.map((one) => h("tr", {},
-        cell("audit.when", clock(one.time, WHEN)), cell("audit.who", one.who, h("div", { class: "label" }, one.from)),
-        cell("audit.what", ...what(one)), cell("audit.change", ...change(one)), cell("audit.outcome", outcome(one)))))),
-    h("p", { class: "actions" }, model.next && button("audit.older", "older", ""), button("audit.save", "save-audit", "")));
+function contents() {
+  return [
+    h("form", { id: "search", class: "card find", role: "search", "aria-label": t("audit.title") },
+      h("label", {}, h("span", {}, t("audit.search")), h("input", { id: "audit-text", type: "search", value: model.text })),
+      h("button", { type: "submit" }, t("audit.search"))),
+    ...model.unanswered.map((member) => h("p", { class: "note warn" }, t("audit.silent", { member }))),
+    model.loaded && h("section", { class: "card", id: "records", "aria-label": t("audit.title") },
+      table(model.records, "audit.none",
+        ["audit.when", (one) => clock(one.time, WHEN)], ["audit.who", (one) => [one.who, h("div", { class: "label" }, one.from)]],
+        ["audit.what", what], ["audit.change", change], ["audit.outcome", outcome]),
+      actions(Boolean(model.next) && button("audit.older", "older"), button("audit.save", "save-audit"))),
+  ];
 }
+
+const act = openListing({
+  title: "audit.title", needs: "audit.read", model, read, contents,
+  clicks: { older: () => act(() => read(model.next)), "save-audit": () => act(saveAudit) },
+  searched: () => { model.text = document.getElementById("audit-text").value; },
+});

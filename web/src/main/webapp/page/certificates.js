@@ -1,8 +1,10 @@
 // The page of the nodes' certificates: whether browsers take them, for how long, and whom to trust for it.
 
+import { command as inlineCommand, commandBlock } from "./command.js";
 import { buttons, openDialog } from "./dialog.js";
 import { h, morph } from "./dom.js";
 import { complaints, openPage, pause, readUntilAnswered, refused } from "./frame.js";
+import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { ask, isSignedIn } from "./node.js";
 import { badge } from "./parts.js";
@@ -55,9 +57,9 @@ function trust() {
     h("p", {}, t("certificates.trust-why")),
     h("p", { class: "actions" }, h("a", { class: "button", href: "authority", download: FILE }, t("certificates.download")),
       h("a", { class: "button", href: "authority?form=der", download: FILE }, t("certificates.download-der"))),
-    authority && [h("p", {}, t("certificates.compare"), " ", h("code", {}, "understudy authority")), h("p", {}, h("code", { class: "print" }, authority))],
+    authority && [h("p", {}, t("certificates.compare"), " ", inlineCommand("understudy authority")), h("p", {}, h("code", { class: "print" }, authority))],
     SYSTEMS.map(([system, command, why]) => h("details", { "data-key": system }, h("summary", {}, system),
-      command && h("pre", { class: "line", tabindex: 0, role: "group", "aria-label": system }, command), why && h("p", {}, t(why)))));
+      command && commandBlock(command), why && h("p", {}, t(why)))));
 }
 
 function change() {
@@ -74,7 +76,7 @@ function page() {
   return h("main", { id: "all" },
     h("div", { class: "notes", role: "status" }, complaints(model),
       model.done && h("p", { class: "note good" }, model.done), model.notices.map((notice) => h("p", { class: "note warn" }, notice))),
-    !model.all ? h("p", { class: "label" }, model.silent ? "" : t("page.loading"))
+    !model.all ? !model.silent && loading()
       : [model.all.map(certificate), trust(), may("certificates.change") && change()]);
 }
 

@@ -4,6 +4,7 @@ import { confirmChange, difference, sent } from "./change.js";
 import { h, morph } from "./dom.js";
 import { openPage, pause, refused } from "./frame.js";
 import { fillForm, formOf, readIntoForm, whenFormChanges } from "./groupfile.js";
+import { errorNote, loading } from "./loading.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { both, t } from "./text.js";
@@ -83,9 +84,9 @@ function page() {
   return h("main", { id: "all" },
     // Always there, so that the text below keeps its element, and with it what was typed.
     h("div", { class: "notes", role: "status" },
-      model.problem && h("p", { class: "note alarm" }, model.problem),
+      model.problem && errorNote(model.problem, !model.base && may("configuration.read")),
       model.applied && h("p", { class: "note good" }, t("configuration.applied", { version: model.applied }))),
-    !model.base ? h("p", { class: "label" }, model.problem ? "" : t("page.loading")) : h("div", { class: "two even", "data-key": "two" },
+    !model.base ? !model.problem && loading() : h("div", { class: "two even", "data-key": "two" },
       formOf(written(), model.verdict?.problem?.problems ?? [], editable),
       h("div", { class: "beside-form" },
         h("section", { class: "card", "aria-label": t("configuration.text") },

@@ -1,5 +1,6 @@
 // The copies of databases that are copied by schedule: how old they are, what runs, what waits for a person.
 
+import { withCommands } from "./command.js";
 import { h } from "./dom.js";
 import { badge, cell, head } from "./parts.js";
 import { bytes, duration, heard, minute, number, t, word } from "./text.js";
@@ -120,7 +121,7 @@ function line(told, database) {
   return h("tr", { "data-key": database.name },
     cell("databases.name", h("strong", {}, database.name), " ", h("small", {}, database.engine?.toLowerCase())),
     cell("copies.state", age, running && progress(part), part?.state === "FAILED" && [
-      h("p", { class: "problem" }, heard(part.problem)), part.next && h("p", {}, t("next.label"), ": ", heard(part.next))],
+      h("p", { class: "problem" }, heard(part.problem)), part.next && h("p", {}, t("next.label"), ": ", withCommands(heard(part.next)))],
     database.copies.map((copy) => [
       copy.waitingSet && copy.node !== told.active && h("span", { class: "because" }, t("copies.waits", { node: copy.node })),
       copy.drill && !copy.drill.passed && h("p", { class: "problem" }, t("copies.drill-failed"), " ", heard(copy.drill.problem))])),

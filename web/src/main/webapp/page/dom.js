@@ -25,6 +25,10 @@ export function morph(old, fresh) {
     }
     return;
   }
+  // Another module fills this element.
+  if (fresh.hasAttribute("data-slot")) {
+    return;
+  }
   for (const { name } of [...old.attributes]) {
     // What a person has unfolded stays so.
     const unfolded = old.nodeName === "DETAILS" && name === "open";

@@ -4,6 +4,7 @@ import { h, morph } from "./dom.js";
 import { eventBadge, eventText } from "./event.js";
 import { openPage, pause, refused } from "./frame.js";
 import { linkTo } from "./headline.js";
+import { loading } from "./loading.js";
 import { moment } from "./moment.js";
 import { ask, isSignedIn } from "./node.js";
 import { cell, head } from "./parts.js";
@@ -65,7 +66,7 @@ function row(event) {
 
 function list() {
   if (model.rows === null) {
-    return h("p", {}, t("page.loading"));
+    return !model.problem && loading();
   }
   if (model.rows.length === 0) {
     const searched = query().size > 0;

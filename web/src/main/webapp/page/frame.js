@@ -1,6 +1,8 @@
 // What every page does around its own contents: texts, languages, who is signed in, and asking them in between.
 
+import { forgetClusterState, markSilent, showClusterState, watchClusterState } from "./clusterstate.js";
 import { h } from "./dom.js";
+import { errorNote, loading, pause } from "./loading.js";
 import { forgetWho, learnWho, showMe } from "./me.js";
 import { Refusal, isSignedIn, leave, whenLeft } from "./node.js";
 import { loadTexts, t } from "./text.js";
@@ -8,7 +10,7 @@ import { showWho, startWho } from "./who.js";
 
 const $ = (id) => document.getElementById(id);
 
-export const pause = (millis) => new Promise((done) => setTimeout(done, millis));
+export { pause };
 
 // Why a request came to nothing, in a sentence and its next step.
 export function refused(failed) {
@@ -19,16 +21,17 @@ export function refused(failed) {
 // A part that somebody may not see is asked for once.
 export async function readUntilAnswered({ model, read, draw }) {
   for (;;) {
-    let forbidden = false;
+    model.forbidden = false;
     try {
       await read();
       model.silent = null;
+      model.loaded = true;
     } catch (failed) {
       model.silent = refused(failed);
-      forbidden = failed.problem?.status === 403;
+      model.forbidden = failed.problem?.status === 403;
     }
     draw();
-    if (model.silent === null || forbidden || !isSignedIn()) {
+    if (model.silent === null || model.forbidden || !isSignedIn()) {
       return;
     }
     await pause(2000);
@@ -36,8 +39,13 @@ export async function readUntilAnswered({ model, read, draw }) {
 }
 
 // Why the node tells nothing, and why it refused what a person asked for: the one must not hide the other.
-export function complaints({ silent, problem }) {
-  return [silent, problem].filter(Boolean).map((one) => h("p", { class: "note alarm" }, one));
+export function complaints({ silent, problem, forbidden = false }) {
+  return [silent && errorNote(silent, !forbidden), problem && errorNote(problem, false)].filter(Boolean);
+}
+
+// The same with a loading state, for a page that is read by readUntilAnswered.
+export function loadState(model) {
+  return [...complaints(model), !model.loaded && !model.silent && loading()];
 }
 
 function languages(view) {
@@ -62,20 +70,26 @@ async function texts(chosen = () => undefined) {
 export async function openPage({ entered, left, draw }) {
   const show = () => {
     $("all").hidden = !isSignedIn();
+    $("page-head").hidden = !isSignedIn();
+    showClusterState();
     draw();
   };
   const come = async () => {
     showWho();
     show();
     while (isSignedIn()) {
+      const sentAt = Date.now();
       try {
         await learnWho();
+        watchClusterState();
         show();
         entered();
         return;
       } catch (failed) {
         if (failed instanceof Refusal && failed.problem.code === "TOO_MANY_ATTEMPTS") {
           leave(refused(failed));
+        } else if (isSignedIn()) {
+          markSilent(sentAt);
         }
         await pause(1000);
       }
@@ -91,6 +105,7 @@ export async function openPage({ entered, left, draw }) {
   whenLeft((problem) => {
     left();
     forgetWho();
+    forgetClusterState();
     showWho(problem);
     show();
   });

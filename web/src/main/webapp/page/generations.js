@@ -1,5 +1,6 @@
 // The page of copies: whether a failover now would lose much, what runs, when the next run begins, and what is kept.
 
+import { withCommands } from "./command.js";
 import { chart, size, took } from "./copychart.js";
 import { copyFinding, host, isRunning, progress, standbyCopy, unpackableCopy } from "./copies.js";
 import { COPY_ACTIONS, copy, watchCopies } from "./copying.js";
@@ -8,6 +9,7 @@ import { h, morph } from "./dom.js";
 import { eventText } from "./event.js";
 import { complaints, openPage, pause, refused } from "./frame.js";
 import { banner, linkTo } from "./headline.js";
+import { loading } from "./loading.js";
 import { hideWhatIsNotAllowed } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
@@ -75,7 +77,7 @@ function aboutCopies(instance) {
     h("div", {},
       h("p", { class: "severity" }, t(found ? "generations.do" : isRunning(now) ? "generations.under-way" : "generations.nothing")),
       h("h2", {}, found ? said(found.what) : t("generations.serves", { active: now.active ?? "–", instance: instance.name })),
-      h("p", { class: "advice" }, found ? said(found.next)
+      h("p", { class: "advice" }, found ? withCommands(said(found.next))
         : cold ? t("generations.loses", { time: duration(oldest), standby: standby ?? "–" })
           : t("generations.newest", { time: duration(oldest) }))));
 }
@@ -129,7 +131,7 @@ function partLine(run, part) {
       part.state === "RUNNING" && part.bytes > 0 && h("small", {}, part.ofBytes
         ? t("generations.of", { done: bytes(part.bytes), all: bytes(part.ofBytes) }) : bytes(part.bytes)),
       part.state === "RUNNING" && expected && h("small", {}, " ", t("generations.last-time", { time: expected })),
-      part.problem && h("p", { class: "problem" }, heard(part.problem), " ", part.next && heard(part.next))),
+      part.problem && h("p", { class: "problem" }, heard(part.problem), " ", part.next && withCommands(heard(part.next)))),
     cell("generations.so-far", part.passed.length === 0 ? "–"
       : h("ol", { class: "passed" }, part.passed.map((step) => stepLine(step, lastTime(step.step))))));
 }
@@ -229,14 +231,14 @@ function troubles() {
           time: minute(run.begun), database: part.database, action: t(`action.${run.kind}`),
         })), " ", mended && badge("good", t("generations.mended", { time: minute(mended.begun) }))),
         h("p", { class: mended ? null : "problem" }, heard(part.problem)),
-        part.next && !mended && h("p", {}, t("next.label"), ": ", heard(part.next)));
+        part.next && !mended && h("p", {}, t("next.label"), ": ", withCommands(heard(part.next))));
     }), model.missed.map((event) => h("li", { "data-key": `event-${event.number}` }, h("p", {}, eventText(event))))));
 }
 
 function operation() {
   const view = model.operation?.view;
   return view && h("section", { class: "note alarm", role: "alert" }, sign("alarm"), h("div", {},
-    h("p", {}, view.message), view.next && h("p", {}, t("next.label"), ": ", view.next)));
+    h("p", {}, view.message), view.next && h("p", {}, t("next.label"), ": ", withCommands(view.next))));
 }
 
 function chooser(all) {
@@ -246,7 +248,7 @@ function chooser(all) {
 
 function page() {
   if (model.view === null) {
-    return h("main", { id: "all" }, h("p", { class: "label" }, model.silent ?? t("page.loading")));
+    return h("main", { id: "all" }, model.silent ? h("div", { class: "notes", role: "status" }, complaints(model)) : loading());
   }
   const all = copied();
   const instance = all.find((one) => one.name === model.name);

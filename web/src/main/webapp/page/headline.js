@@ -1,6 +1,9 @@
 // What is said first: the node's headline with the one next step, and what came of what a person asked for.
 
+import { peerLinks } from "./clusterstate.js";
+import { withCommands } from "./command.js";
 import { h } from "./dom.js";
+import { retryButton } from "./loading.js";
 import { may } from "./me.js";
 import { sign } from "./parts.js";
 import { clock, duration, millis, number, said, t } from "./text.js";
@@ -8,7 +11,8 @@ import { clock, duration, millis, number, said, t } from "./text.js";
 // In an answer that is old nothing can be relied on: all else is paled.
 export function stale({ staleSeconds }) {
   return staleSeconds > 0 && h("section", { class: "banner alarm", "data-key": "stale", role: "alert" }, sign("alarm"),
-    h("div", {}, h("h2", {}, t("page.stale", { seconds: number(staleSeconds) })), h("p", {}, t("page.stale-next"))));
+    h("div", {}, h("h2", {}, t("page.stale", { seconds: number(staleSeconds) })), h("p", {}, t("page.stale-next"))),
+    peerLinks(), retryButton());
 }
 
 // `found` is an entry of situation.js; `here` the node that answers.
@@ -18,8 +22,8 @@ export function banner(found, here, ...more) {
     h("div", {},
       h("p", { class: "severity" }, t(`severity.${found.severity}`), found.severity !== "good" && since(found)),
       h("h2", {}, said(found.what)),
-      found.why && found.severity !== "good" && h("p", {}, said(found.why)),
-      h("p", { class: "advice" }, said(found.next)), more),
+      found.why && found.severity !== "good" && h("p", {}, withCommands(said(found.why))),
+      h("p", { class: "advice" }, withCommands(said(found.next))), more),
     remedy(found, here));
 }
 
@@ -53,7 +57,7 @@ export function linkTo(instance, text = t("overview.open", { instance })) {
 
 export function note(found, ...more) {
   return h("section", { class: `note ${found.severity}` }, sign(found.severity),
-    h("p", {}, h("strong", {}, said(found.what)), " ", said(found.next), more));
+    h("p", {}, h("strong", {}, said(found.what)), " ", withCommands(said(found.next)), more));
 }
 
 export function operation({ operation: running }) {
@@ -69,6 +73,6 @@ export function operation({ operation: running }) {
       h("p", {}, h("strong", {}, t(key, {
         action: t(`action.${kind}`), instance, time: phases?.length > 0 ? millis(phases.at(-1).afterMillis) : "",
       })), " ", severity === "alarm" || phases?.at(-1)?.name === "LAST_COPY_STARTED" ? message : null),
-      severity === "alarm" && next && h("p", {}, t("next.label"), ": ", next)),
+      severity === "alarm" && next && h("p", {}, t("next.label"), ": ", withCommands(next))),
     state !== "RUNNING" && h("button", { type: "button", class: "quiet", "data-do": "dismiss" }, t("action.close")));
 }

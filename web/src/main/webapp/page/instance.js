@@ -1,15 +1,16 @@
 // The page of one instance, named in its address: asked for each second, and more often while it moves.
 
 import { letButtonsAct } from "./act.js";
+import { leaveTroubleToPage, setOverview } from "./clusterstate.js";
 import { watchCopies } from "./copying.js";
 import { morph } from "./dom.js";
+import { readEvidence } from "./evidence.js";
 import { openPage, pause, refused } from "./frame.js";
 import { hideWhatIsNotAllowed, may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { follow } from "./moving.js";
 import { page } from "./sections.js";
 import { watchSetAside } from "./setaside.js";
-import { t } from "./text.js";
 import { newModel, watchEvents, watchNode } from "./watch.js";
 
 const EVENTS_SHOWN = 10;
@@ -35,7 +36,6 @@ function draw() {
     $("log").scrollTop = $("log").scrollHeight;
   }
   $("name").textContent = name;
-  $("seen").textContent = model.view ? t("page.seen-from", { node: model.view.node }) : "";
   document.title = `${name} – Understudy`;
 }
 
@@ -68,9 +68,11 @@ async function watchReasons() {
     if (isSignedIn() && model.view && !document.hidden) {
       try {
         model.why = await ask(`${path}/explanation`);
-        const { headline } = (await ask("cluster/overview")).cluster;
+        const overview = await ask("cluster/overview");
+        setOverview(overview);
+        const { headline } = overview.cluster;
         model.elsewhere = headline?.gravity === "ALARM" && headline.instance !== name ? headline : null;
-        model.evidence = await lastWords(model.view);
+        model.evidence = await readEvidence(model.view.groups[0].instances[0]);
         draw();
       } catch (failed) {
         // What the node does not say is left as it was; that it is silent is told by the state.
@@ -78,14 +80,6 @@ async function watchReasons() {
     }
     await pause(model.view ? 5000 : 300);
   }
-}
-
-// The end of the log of a critical service that fails, on whichever node.
-async function lastWords(view) {
-  const failing = view.groups[0]?.instances[0].services.find((one) =>
-    one.critical && ["DOWN", "FAILED"].includes(one.condition));
-  return failing && may("service.log") ? ask(`${path}/services/${encodeURIComponent(failing.name)}/log?lines=3&node=${failing.node}`)
-    .catch(() => null) : null;
 }
 
 async function watchLog() {
@@ -116,6 +110,7 @@ document.addEventListener("click", (event) => {
 });
 
 async function begin() {
+  leaveTroubleToPage();
   await openPage({ entered: () => {}, left: () => Object.assign(model, fresh()), draw });
   letButtonsAct({ model, draw });
   watchNode({ model, read, draw, pace: () => model.move && !model.move.over ? 250 : 1000 });

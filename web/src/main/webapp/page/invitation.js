@@ -1,5 +1,6 @@
 // Hosts that are invited to become members: the one line to type there, and who has come.
 
+import { commandBlock } from "./command.js";
 import { h } from "./dom.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
@@ -60,7 +61,7 @@ export function invitationCard(members, invitation) {
     open && may("member.change") ? [
       h("p", {}, t("pairing.type")),
       invitation.line ? [
-        h("pre", { class: "line", tabindex: 0, role: "group", "aria-label": t("pairing.command") }, invitation.line),
+        h("div", { role: "group", "aria-label": t("pairing.command") }, commandBlock(invitation.line)),
         h("p", { class: "actions" }, h("button", { type: "button", class: "main", "data-what": "copy", "data-line": invitation.line }, t("pairing.copy")),
           h("button", { type: "button", class: "quiet", "data-what": "end-invitation" }, t("pairing.end"))),
       ] : h("p", { class: "actions" }, h("button", { type: "button", "data-what": "invite" }, t("pairing.invite-again"))),

@@ -2,7 +2,7 @@
 
 import { h } from "./dom.js";
 import { $, query } from "./form.js";
-import { complaints, openPage, readUntilAnswered, refused } from "./frame.js";
+import { loadState, openPage, readUntilAnswered, refused } from "./frame.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { cell, head, sign } from "./parts.js";
@@ -58,7 +58,7 @@ export function openListing({ title, needs, model, read, contents, clicks, searc
   const draw = () => {
     $("name").textContent = t(title);
     document.title = `${t(title)} – Understudy`;
-    $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, complaints(model)), ...(may(needs) ? contents() : []).filter(Boolean));
+    $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)), ...(may(needs) ? contents() : []).filter(Boolean));
   };
   const act = async (work) => {
     try {

@@ -1,11 +1,13 @@
 // The page of the members: how each is, and what may be done to it, with what that costs first.
 
+import { copyText } from "./command.js";
 import { standing } from "./contacts.js";
 import { buttons, openDialog } from "./dialog.js";
 import { h, morph } from "./dom.js";
 import { complaints, openPage, pause, refused } from "./frame.js";
 import { heartbeatNote, jobsCard, membership } from "./grid.js";
 import { endInvitation, forgetInvitation, invitationCard, invite, isMissing, readInvitation } from "./invitation.js";
+import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
@@ -72,7 +74,7 @@ function page() {
   return h("main", { id: "all" },
     h("div", { class: "notes", role: "status" }, complaints(model),
       model.done && h("p", { class: "note good" }, model.done)),
-    !view ? h("p", { class: "label" }, t("page.loading")) : [
+    !view ? !model.silent && loading() : [
       h("section", { class: "card", "data-key": "members", "aria-label": t("members.title") },
         h("p", { class: "facts" }, sign(view.redundant ? "good" : "warn"), standing(view)),
         h("table", { class: "hosts" },
@@ -192,7 +194,7 @@ document.addEventListener("click", (event) => {
   ({
     stop: () => stop(name), remove: () => remove(name), admit: () => admit(name), readmit: () => readmit(name),
     invite: () => act(null, () => invite([])), "end-invitation": () => act(null, endInvitation),
-    copy: () => navigator.clipboard?.writeText(line),
+    copy: () => copyText(line, document.querySelector(".invitation .command")),
   })[what]?.();
 });
 

@@ -2,28 +2,58 @@
 
 import "./top.js";
 import { h } from "./dom.js";
-import { PLACES } from "./places.js";
+import { GROUPS } from "./places.js";
 import { ROOT } from "./root.js";
 import { t } from "./text.js";
 
+const SVG = "http://www.w3.org/2000/svg";
+
+function icon(outline) {
+  const image = document.createElementNS(SVG, "svg");
+  image.setAttribute("viewBox", "0 0 16 16");
+  image.setAttribute("aria-hidden", "true");
+  image.appendChild(document.createElementNS(SVG, "path")).setAttribute("d", outline);
+  return image;
+}
+
 const here = location.pathname.slice(ROOT.length).replace(/\.html$/, "") || "index";
-const ways = PLACES.map((place) => ({
-  place, link: h("a", { id: place.id ?? place.page.split("/").pop(), href: `${ROOT}${place.page}.html`, "aria-current": place.page === here && "page" }),
-}));
-const menu = h("nav", { id: "menu", class: "side", popover: "auto", hidden: true }, ways.map((way) => way.link));
+const groups = GROUPS.map((group, index) => {
+  const label = h("span", { id: `menu-group-${index}` });
+  const ways = group.places.map((place) => ({
+    place, link: h("a", {
+      id: place.id ?? place.page.split("/").pop(), href: `${ROOT}${place.page}.html`,
+      "aria-current": place.page === here ? "page" : place.detail === here && "true",
+    }),
+  }));
+  const box = h("div", { role: "group", "aria-labelledby": label.id }, h("p", {}, icon(group.icon), label), ways.map((way) => way.link));
+  return { title: group.title, label, ways, box };
+});
+const menu = h("nav", { id: "menu", class: "side", popover: "auto", hidden: true }, groups.map((group) => group.box));
 const opener = h("button", { type: "button", id: "menu-open", class: "quiet", popovertarget: "menu", hidden: true });
 
-document.querySelector("header h1").after(opener);
+document.querySelector("header .brand").after(opener);
 document.querySelector("header").after(menu);
 
 export function showMenu(signedIn, may, parts) {
+  const appears = signedIn && menu.hidden;
   document.body.classList.toggle("framed", signedIn);
   menu.hidden = !signedIn;
   menu.setAttribute("aria-label", t("page.menu"));
   opener.hidden = !signedIn;
   opener.textContent = t("page.menu");
-  for (const { place, link } of ways) {
-    link.hidden = place.needs !== undefined && !may(place.needs) || place.part !== undefined && !parts.includes(place.part);
-    link.textContent = t(place.title);
+  for (const { title, label, ways, box } of groups) {
+    label.textContent = t(title);
+    for (const { place, link } of ways) {
+      link.hidden = place.needs !== undefined && !may(place.needs) || place.part !== undefined && !parts.includes(place.part);
+      link.textContent = t(place.title);
+      if (place.page === here) {
+        document.getElementById("name").textContent = t(place.title);
+      }
+    }
+    box.hidden = ways.every((way) => way.link.hidden);
+  }
+  const current = menu.querySelector("[aria-current]");
+  if (appears && current && current.offsetTop + current.offsetHeight > menu.clientHeight) {
+    menu.scrollTop = current.offsetTop - menu.clientHeight / 2;
   }
 }

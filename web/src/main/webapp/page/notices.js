@@ -3,6 +3,7 @@
 import { h } from "./dom.js";
 import { $, form } from "./form.js";
 import { complaints, openPage, readUntilAnswered, refused } from "./frame.js";
+import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { badge, fact } from "./parts.js";
@@ -97,7 +98,7 @@ function agent() {
 
 function contents() {
   if (!model.view) {
-    return h("p", { class: "label" }, model.silent ? "" : t("page.loading"));
+    return !model.silent && loading();
   }
   const all = model.view.settings.destinations;
   return [h("p", {}, t(all.length ? "notices.why" : "notices.none")), all.map(destination),

@@ -2,9 +2,11 @@
 
 import { watchBackup } from "../backup/status.js";
 import { letButtonsAct } from "./act.js";
+import { leaveTroubleToPage, setOverview } from "./clusterstate.js";
 import { watchCopies } from "./copying.js";
 import { morph } from "./dom.js";
-import { openPage } from "./frame.js";
+import { readEvidence } from "./evidence.js";
+import { openPage, pause } from "./frame.js";
 import { hideWhatIsNotAllowed } from "./me.js";
 import { ask } from "./node.js";
 import { page } from "./render.js";
@@ -14,19 +16,20 @@ import { newModel, watchEvents, watchNode } from "./watch.js";
 const $ = (id) => document.getElementById(id);
 
 // `every` has a line for each instance, for the care of its copies; `view` those in full that need somebody.
-const model = newModel({ others: [], every: [] });
+const fresh = () => newModel({ others: [], every: [], evidence: {} });
+const model = fresh();
 
 function draw() {
   morph($("all"), page(model));
   hideWhatIsNotAllowed($("all"));
   const view = model.view;
-  $("name").textContent = view?.cluster ?? "Understudy";
-  $("seen").textContent = view ? t("page.seen-from", { node: view.node }) : "";
+  $("name").textContent = t("page.overview");
   document.title = view ? `${view.cluster} – Understudy` : "Understudy";
 }
 
 async function read() {
   const { cluster, others } = await ask("cluster/overview");
+  setOverview({ cluster, others });
   model.view = cluster;
   model.others = others;
   model.every = [
@@ -35,10 +38,22 @@ async function read() {
   ];
 }
 
+async function watchEvidence() {
+  for (;;) {
+    if (model.view && !document.hidden) {
+      const shown = model.view.groups.flatMap((group) => group.instances);
+      model.evidence = Object.fromEntries(await Promise.all(shown.map(async (one) => [one.name, await readEvidence(one)])));
+    }
+    await pause(model.view ? 5000 : 300);
+  }
+}
+
 async function begin() {
-  await openPage({ entered: () => {}, left: () => Object.assign(model, newModel({ others: [], every: [] })), draw });
+  leaveTroubleToPage();
+  await openPage({ entered: () => {}, left: () => Object.assign(model, fresh()), draw });
   letButtonsAct({ model, draw });
   watchNode({ model, read, draw });
+  watchEvidence();
   watchBackup((status) => { model.backup = status; });
   watchEvents({ model, most: 1, draw: () => {} });
   const copied = {

@@ -3,9 +3,11 @@
 // cluster is, so that a reloaded page continues where it was.
 
 import { ServicesPanel } from "../services/panel.js";
+import { command, copyText } from "./command.js";
 import { h, morph } from "./dom.js";
 import { complaints, openPage, pause, refused } from "./frame.js";
 import { endInvitation, forgetInvitation, invitationCard, invite, isMissing, readInvitation } from "./invitation.js";
+import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
@@ -141,7 +143,7 @@ function comparedRow(row) {
     h("td", { "data-label": home }, value(row, "home")),
     h("td", { "data-label": backup }, fits ? value(row, "backup") : badge(TONES[row.level], value(row, "backup"))),
     h("td", { "data-label": t("pairing.mend") }, h("div", {}, fits ? null : [t(`pairing.why-${row.what}`, { home, backup }),
-      row.mend && [" ", h("code", {}, row.mend)]])));
+      row.mend && [" ", command(row.mend)]])));
 }
 
 function table(rows) {
@@ -183,7 +185,7 @@ function progress(database) {
 function copying() {
   const group = paired();
   if (!group) {
-    return h("p", { class: "label" }, t("page.loading"));
+    return loading();
   }
   const ready = group.instances.length > 0 && group.instances.every((one) => one.promotable);
   const backup = group.nodes[1];
@@ -213,7 +215,7 @@ function page() {
   const contents = { join, choose, compare, copy: copying, services }[model.step];
   return h("main", { id: "all" },
     h("div", { class: "notes", role: "status" }, complaints(model)),
-    !model.view ? h("p", { class: "label" }, model.problem ? "" : t("page.loading")) : [way(), contents(), model.step !== "services" && protectionCard(model.view)]);
+    !model.view ? !model.problem && !model.silent && loading() : [way(), contents(), model.step !== "services" && protectionCard(model.view)]);
 }
 
 function draw() {
@@ -358,7 +360,7 @@ document.addEventListener("click", (event) => {
   const { what, line } = event.target.closest("button[data-what]")?.dataset ?? {};
   ({
     join: () => go("join"), choose: () => go("choose"), again: look, pair, services: () => go("services"),
-    invite: () => act(() => invite([])), "end-invitation": () => act(endInvitation), copy: () => navigator.clipboard?.writeText(line),
+    invite: () => act(() => invite([])), "end-invitation": () => act(endInvitation), copy: () => copyText(line, document.querySelector(".invitation .command")),
   })[what]?.();
 });
 

@@ -1,9 +1,8 @@
 // The page of accounts and tokens, for administrators. It is read when it is opened and after each change.
 
-import { audit, readAudit, readOlder, saveAudit } from "./audit.js";
 import { buttons, closeButton, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
-import { complaints, openPage, readUntilAnswered, refused } from "./frame.js";
+import { loadState, openPage, readUntilAnswered, refused } from "./frame.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { cell, head } from "./parts.js";
@@ -20,7 +19,6 @@ async function read() {
   [model.accounts, model.tokens, model.permissions] =
     await Promise.all(["people/accounts", "people/tokens", "people/permissions"].map((path) => ask(path)));
   await readSources();
-  await readAudit();
 }
 
 function button(key, what, name, kind = "quiet") {
@@ -69,11 +67,11 @@ function tokens() {
 function draw() {
   $("name").textContent = t("people.title");
   document.title = `${t("people.title")} – Understudy`;
-  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, complaints(model)),
-    ...(may("people.read") ? [accounts(), sources(button), roles(), tokens(), audit(button)] : []).filter(Boolean));
+  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)),
+    ...(may("people.read") && model.loaded ? [accounts(), sources(button), roles(), tokens(),
+      may("audit.read") && h("p", {}, h("a", { href: "audit.html" }, t("nav.open-audit")))] : []).filter(Boolean));
 }
 
-// Does what the section of the audit asks for, and shows what came of it.
 async function redraw(act) {
   try {
     await act();
@@ -161,15 +159,7 @@ document.addEventListener("click", (event) => {
   const { what, name } = event.target.closest("button[data-what]")?.dataset ?? {};
   const account = model.accounts.find((one) => one.name === name);
   ({ add, account: () => account && change(account), token: addToken, untoken: () => removeToken(name),
-    directory: () => changeDirectory(dialog, refused), provider: () => changeProvider(dialog, refused),
-    older: () => redraw(readOlder), "save-audit": () => redraw(saveAudit) })[what]?.();
-});
-
-document.addEventListener("submit", (event) => {
-  if (event.target.id === "audit-search") {
-    event.preventDefault();
-    redraw(() => readAudit($("audit-text").value));
-  }
+    directory: () => changeDirectory(dialog, refused), provider: () => changeProvider(dialog, refused) })[what]?.();
 });
 
 openPage({ entered: () => readUntilAnswered({ model, read, draw }), left: () => {}, draw });

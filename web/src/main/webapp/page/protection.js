@@ -1,5 +1,6 @@
 // What keeps both nodes from being active at once, and the confirmation that overrides it.
 
+import { command, withCommands } from "./command.js";
 import { buttons } from "./dialog.js";
 import { h } from "./dom.js";
 import { said, t } from "./text.js";
@@ -18,7 +19,7 @@ export function protectionCard({ protection }) {
   return protection && h("section", { class: "card", "data-key": "protection" },
     h("h2", {}, t("cluster.protection")),
     h("p", {}, said(protection.by), " ", said(protection.risk)),
-    protection.warnings.map((warning) => h("p", { class: "problem" }, said(warning))));
+    protection.warnings.map((warning) => h("p", { class: "problem" }, withCommands(said(warning)))));
 }
 
 /**
@@ -33,7 +34,7 @@ export function peerOffForm({ node, casting }, instance) {
     h("p", { class: "problem" }, said({ key: "casting.order", values, text: "" })),
     h("label", {}, h("span", {}, t("action.comment")), h("input", { id: "ask-comment", maxlength: 500, autocomplete: "off" })),
     h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-off", required: true }), " ", t("peer-off.checked", values)),
-    h("details", {}, h("summary", {}, t("cost.command")), h("code", {}, `understudy failover ${instance} --peer-is-off`)),
+    h("details", {}, h("summary", {}, t("cost.command")), command(`understudy failover ${instance} --peer-is-off`)),
     buttons(t("action.now", { action: t("action.FAILOVER") }), true),
   ];
 }

@@ -1,10 +1,13 @@
 // The Overview: whatever needs somebody in full, what is well in one line each.
 
 import { backupWarning } from "../backup/status.js";
+import { withCommands } from "./command.js";
 import { members } from "./contacts.js";
 import { copyFinding } from "./copies.js";
 import { h } from "./dom.js";
+import { evidenceLines } from "./evidence.js";
 import { banner, linkTo, note, operation, stale } from "./headline.js";
+import { loading } from "./loading.js";
 import { drawing } from "./pair.js";
 import { sign } from "./parts.js";
 import { protectionCard } from "./protection.js";
@@ -19,7 +22,7 @@ const COUNTED = ["alarm", "warn", "busy", "away", "good"];
 export function page(model) {
   const { others, view } = model;
   if (!view) {
-    return h("main", { id: "all" }, stale(model), h("p", { class: "card" }, t("page.loading")));
+    return h("main", { id: "all" }, stale(model) || loading());
   }
   const found = assess(view);
   const unseen = found.some(({ instance }) => isOutOfSight(instance));
@@ -31,7 +34,7 @@ export function page(model) {
     operation(model),
     all.length === 0 ? nothingYet() : all.length > 1 && counts(all),
     all.length > 1 && found.length === 0 && allWell(all.length),
-    found.map((one) => matter(view, one)),
+    found.map((one) => matter(view, one, model.evidence[one.instance.name])),
     copyFindings(model).slice(0, MOST_NOTES).map((one) => note(one, " ", linkTo(one.instance.name))),
     backupWarning(model.backup),
     folded("needs", lines.filter((one) => one.severity !== "good")),
@@ -46,7 +49,7 @@ function copyFindings({ every, copies }) {
 
 function nothingYet() {
   return h("section", { class: "banner warn", "data-key": "nothing" }, sign("warn"),
-    h("div", {}, h("h2", {}, t("page.no-groups")), h("p", {}, t("page.no-groups-next")),
+    h("div", {}, h("h2", {}, t("page.no-groups")), h("p", {}, withCommands(t("page.no-groups-next"))),
       h("p", {}, h("a", { href: "services.html" }, t("builtin.offer")))));
 }
 
@@ -61,10 +64,10 @@ function counts(all) {
       .map(([severity, some]) => h("span", { class: severity }, sign(severity), `${t(`severity.${severity}`)}: ${number(some)}`)));
 }
 
-function matter(view, found) {
+function matter(view, found, evidence) {
   const { name } = found.instance;
   return h("article", { class: "matter", "data-key": name, "aria-label": name },
-    banner(found, view.node, h("p", {}, linkTo(name))),
+    banner(found, view.node, found.severity !== "good" && evidenceLines(evidence), h("p", {}, linkTo(name))),
     h("div", { class: "card" }, drawing(view, found.instance)));
 }
 

@@ -1,12 +1,15 @@
 // The page of one instance: what is the matter, what can be done and at what cost, what happened.
 
 import { whyUnable } from "./act.js";
+import { command, withCommands } from "./command.js";
 import { copiesPanel, copyFinding } from "./copies.js";
 import { outage, wait } from "./cost.js";
 import { h } from "./dom.js";
 import { eventList } from "./event.js";
+import { evidenceLines } from "./evidence.js";
 import { banner, linkTo, note, operation, stale } from "./headline.js";
 import { lastCopy, lastCopyLoss } from "./lastcopy.js";
+import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { steps } from "./moving.js";
 import { drawing } from "./pair.js";
@@ -25,8 +28,7 @@ export function page(model) {
   const { copies, elsewhere, events, evidence, move, name, problem, view, why } = model;
   const group = view?.groups[0];
   if (!group) {
-    return h("main", { id: "all" }, stale(model), crumb(name),
-      h("p", { class: problem ? "card problem" : "card" }, problem ?? t("page.loading")));
+    return h("main", { id: "all" }, crumb(name), problem ? h("p", { class: "card problem" }, withCommands(problem)) : stale(model) || loading());
   }
   const [instance] = group.instances;
   const [found] = assess(view);
@@ -37,9 +39,7 @@ export function page(model) {
     elsewhere && h("p", { class: "elsewhere alarm", role: "status" }, sign("alarm"), h("span", {}, said(elsewhere.what)),
       linkTo(elsewhere.instance)),
     operation(model),
-    banner(found, view.node, evidence?.text && h("pre", {
-      tabindex: 0, role: "group", "aria-label": t("services.log-of", { service: evidence.service }),
-    }, evidence.text.trimEnd())),
+    banner(found, view.node, evidenceLines(evidence)),
     late && note(late),
     instance.hold && held(instance.hold),
     h("section", { class: "card", "data-key": "pair" }, drawing(view, instance, group.states), advice(group, instance)),
@@ -74,7 +74,7 @@ function advice({ states }, { headline }) {
   const grave = ["WARN", "ALARM"];
   const key = states.find((one) => grave.includes(one.adviceGravity))?.advice;
   const told = key && (key.startsWith("advice.") ? key : `advice.${key}`);
-  return told && told !== headline.next.key && !grave.includes(headline.gravity) && h("p", { class: "because" }, t(told));
+  return told && told !== headline.next.key && !grave.includes(headline.gravity) && h("p", { class: "because" }, withCommands(t(told)));
 }
 
 function actions(model, group, instance) {
@@ -145,7 +145,7 @@ function facts(view, group, instance) {
       h("div", {}, sign(it.state === "OFF" ? "warn" : "good"), `${it.node} `, h("small", {}, word("gate", it.state),
         it.problem ? ` (${it.problem})` : null)))),
     instance.waiting?.length > 0 && fact("instance.waiting", sign("warn"), instance.waiting.map((one) =>
-      h("div", {}, t(`waiting.${one.command ? one.part : "NODE"}`, one), " ", one.command && h("code", {}, one.command)))),
+      h("div", {}, t(`waiting.${one.command ? one.part : "NODE"}`, one), " ", one.command && command(one.command)))),
     instance.phase && h("div", {}, h("dt", {}, t("instance.here", { node: view.node })), h("dd", {}, word("here", instance.phase))),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { buttons, openDialog } from "./dialog.js";
 import { h, morph } from "./dom.js";
-import { complaints, openPage, readUntilAnswered, refused } from "./frame.js";
+import { loadState, openPage, readUntilAnswered, refused } from "./frame.js";
 import { may } from "./me.js";
 import { ask, isSignedIn } from "./node.js";
 import { bytes, minute, number, t } from "./text.js";
@@ -60,7 +60,7 @@ function draw() {
   document.title = `${t("split.title")} – Understudy`;
   if (isSignedIn()) {
     morph(document.getElementById("all"), h("main", { id: "all" },
-      h("div", { class: "notes", role: "status" }, complaints(model), model.busy && h("p", {}, t("split.working"))),
+      h("div", { class: "notes", role: "status" }, loadState(model), model.busy && h("p", {}, t("split.working"))),
       h("section", { class: "card" },
         h("p", {}, t("split.about")),
         model.view?.unanswered.map((node) => h("p", { class: "problem" }, t("split.unanswered", { node }))),

@@ -3,6 +3,7 @@
 import { changeGroup } from "./change.js";
 import { h, morph } from "./dom.js";
 import { complaints, openPage, pause, readUntilAnswered, refused } from "./frame.js";
+import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { cell, head } from "./parts.js";
@@ -127,7 +128,7 @@ function page() {
       complaints(model),
       model.overtaken && h("p", { class: "actions" }, h("button", { type: "button", "data-what": "go-on" }, t("timers.compare"))),
       model.applied && h("p", { class: "note good" }, t("configuration.applied", { version: model.applied }))),
-    !ready ? h("p", { class: "label" }, model.silent ? "" : t("page.loading"))
+    !ready ? !model.silent && loading()
       : model.name === null ? h("p", { class: "card" }, t("timers.no-group"))
         : [h("div", { class: "two timers", "data-key": `of-${model.name}` }, form(), outages()), everyFault()]);
 }

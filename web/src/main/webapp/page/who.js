@@ -2,8 +2,11 @@
 // made by root.
 
 import "./top.js";
+import { setIdentity } from "./clusterstate.js";
+import { commandBlock, withCommands } from "./command.js";
 import { Refusal, begin, credentials, isSignedIn, leaveForProvider, useToken, ways } from "./node.js";
 import { h } from "./dom.js";
+import { fact } from "./parts.js";
 import { t } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
@@ -11,7 +14,8 @@ const field = (id, label, attributes) => h("label", { id, hidden: id !== "who-to
 
 // Every page asks in its own place, so that nobody who has to sign in again loses what they were looking at.
 document.querySelector("header").after(h("form", { id: "who", class: "card who", hidden: true },
-  h("h2", { id: "who-title" }),
+  h("h1", { id: "who-title" }),
+  h("dl", { id: "who-where" }),
   h("p", { id: "who-why" }),
   field("who-name", "user-label",
     { id: "user", autocomplete: "username", autocapitalize: "none", spellcheck: "false", maxlength: 256 }),
@@ -21,7 +25,8 @@ document.querySelector("header").after(h("form", { id: "who", class: "card who",
   h("button", { id: "who-enter", type: "submit", class: "main" }),
   h("button", { id: "who-provider", type: "button", hidden: true }),
   h("button", { id: "who-other", type: "button", class: "quiet", hidden: true }),
-  h("p", { id: "who-https" })));
+  h("p", { id: "who-https" }),
+  h("div", { id: "who-help" })));
 
 const secure = location.protocol === "https:";
 
@@ -30,10 +35,15 @@ let code = null;
 let entered = () => {};
 // What the provider is called, if people can sign in with one.
 let provider = null;
+// The names of cluster and node, once the node has answered.
+let where = null;
 
 function shown() {
   const named = way !== "token";
   $("who-title").textContent = t(way === "first" ? "who.first" : "token.title");
+  $("who-where").replaceChildren(...(where?.cluster ? [fact("nav.cluster", where.cluster), fact("nav.node", where.node)] : []));
+  $("who-help").hidden = way === "first";
+  $("who-help").replaceChildren(h("h2", {}, t("nav.first-account")), h("p", {}, t("nav.first-account-how")), commandBlock("understudy people link"));
   $("who-why").textContent = t({ name: "who.why", first: "who.first-why", token: "token.why" }[way]);
   $("who-name").hidden = !named;
   $("who-password").hidden = !named;
@@ -56,7 +66,7 @@ function shown() {
 export function showWho(problem) {
   const wanted = !isSignedIn();
   $("who").hidden = !wanted;
-  $("who-problem").textContent = problem ?? "";
+  $("who-problem").replaceChildren(...(problem ? withCommands(problem) : []));
   shown();
   if (wanted) {
     $(way === "token" ? "token" : "user").focus();
@@ -67,6 +77,8 @@ export function showWho(problem) {
 async function learnWays() {
   try {
     const here = await ways();
+    where = here;
+    setIdentity(here);
     provider = secure ? here.provider : null;
     if (here.httpsPort && !secure) {
       $("who-https").replaceChildren(h("a", { href: here.publicUrl ?? `https://${location.hostname}:${here.httpsPort}/` }, t("who.https")));

@@ -1,5 +1,6 @@
 // Why an instance is where it is, and what stops what does not happen: a panel below the instance.
 
+import { withCommands } from "./command.js";
 import { h } from "./dom.js";
 import { because, bytes, duration, millis, said, t } from "./text.js";
 
@@ -9,7 +10,7 @@ export function whyPanel(explanation) {
   }
   const { facts, nodes } = explanation;
   return h("section", { class: "why", "data-key": `why-${explanation.instance}` },
-    facts.map((fact) => h("p", {}, said(fact))),
+    facts.map((fact) => h("p", {}, withCommands(said(fact)))),
     nodes.map(nodePart));
 }
 
@@ -18,7 +19,7 @@ function nodePart(node) {
   return h("div", { "data-key": `why-${node.node}` },
     h("h4", {}, node.node),
     node.answered && promotable(node.promotable),
-    h("ul", {}, node.facts.map((fact) => h("li", {}, said(fact)))),
+    h("ul", {}, node.facts.map((fact) => h("li", {}, withCommands(said(fact))))),
     actions.map((action) => [
       h("p", {}, t(`instance.not-${action}`)),
       h("ul", {}, node.whyNot.filter((one) => one.action === action).map((one) =>

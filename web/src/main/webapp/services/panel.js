@@ -4,6 +4,7 @@ import { buttons, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { onEdit, onSubmit } from "../page/field.js";
 import { complaints, refused } from "../page/frame.js";
+import { loading } from "../page/loading.js";
 import { learnWho } from "../page/me.js";
 import { download, request } from "../page/request.js";
 import { t } from "../page/text.js";
@@ -184,7 +185,7 @@ export class ServicesPanel {
     const { silent, notice } = this.#notes;
     return [
       h("div", { class: "notes", role: "status", "data-key": "service-notes" }, complaints(this.#notes), notice && h("p", { class: "note good" }, notice)),
-      this.#view?.render() ?? (this.#services ? serviceCards(this.#services) : !silent && h("p", { class: "label" }, t("page.loading"))),
+      this.#view?.render() ?? (this.#services ? serviceCards(this.#services) : !silent && loading()),
     ];
   }
 }

@@ -3,6 +3,7 @@ package io.understudy.web.node;
 import io.understudy.access.api.AccessServices;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.view.ClusterView;
 import io.understudy.ejb.RunningNode;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.Events;
@@ -22,6 +23,24 @@ public class NodeSource {
 
     private volatile Node node;
     private volatile AccessServices access;
+    private volatile Names names;
+
+    /** The names of the cluster and of this node. */
+    public record Names(String cluster, String node) {}
+
+    /**
+     * Returns the names from the node file. They are cached, because anonymous requests ask for
+     * them and the cluster view is expensive with many instances.
+     *
+     * @throws RefusedException with {@link ErrorCode#NOT_CONFIGURED} if there is no node
+     */
+    public Names names() throws RefusedException {
+        if (names == null) {
+            ClusterView view = node().status().view();
+            names = new Names(view.cluster(), view.node());
+        }
+        return names;
+    }
 
     /**
      * Returns the node.

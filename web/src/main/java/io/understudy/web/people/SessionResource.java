@@ -82,8 +82,11 @@ public class SessionResource {
      * @param httpsPort where names and passwords are taken; 0: nowhere
      * @param provider where one can sign in too, as the button calls it; null: nowhere
      * @param publicUrl the URL to which the provider redirects; null: that of the request
+     * @param cluster the name of the cluster
+     * @param node the name of this node
      */
-    public record Ways(int httpsPort, String provider, String publicUrl) {}
+    public record Ways(
+            int httpsPort, String provider, String publicUrl, String cluster, String node) {}
 
     /**
      * What came of signing out.
@@ -131,10 +134,13 @@ public class SessionResource {
     @Operation(summary = "Get the HTTPS port and the identity provider for signing in")
     public Ways ways() throws RefusedException {
         LoginSessions signIns = source.access().sessions();
+        NodeSource.Names names = source.names();
         return new Ways(
                 signIns.httpsPort(),
                 signIns.provider().orElse(null),
-                signIns.proxy().publicUrl().orElse(null));
+                signIns.proxy().publicUrl().orElse(null),
+                names.cluster(),
+                names.node());
     }
 
     /** Begins a session. */
