@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.understudy.ejb.aaa.RadiusFixture;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.web.aaa.SampleCampus;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.devices.SampleDevices;
 import io.understudy.web.licences.BusyLicences;
+import io.understudy.web.node.Pair;
 import io.understudy.web.presence.PresenceFixture;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +34,7 @@ class ConsolePagesTest {
     private static OpenConsole console;
     private static RestServer server;
     private static Browser browser;
+    private static ConsoleUser user;
     private static Path run;
 
     @BeforeAll
@@ -40,6 +43,7 @@ class ConsolePagesTest {
         console = OpenConsole.in(data);
         server = console.server();
         browser = console.browser();
+        user = new ConsoleUser(server, browser);
     }
 
     @AfterAll
@@ -92,6 +96,156 @@ class ConsolePagesTest {
         browser.until("location.pathname === '/events.html' && document.getElementById('search')");
         assertEquals(
                 "page", browser.value("document.getElementById('events').ariaCurrent").asText());
+    }
+
+    private static List<String> strings(String expression) {
+        List<String> found = new ArrayList<>();
+        browser.value(expression).forEach(one -> found.add(one.asText()));
+        return found;
+    }
+
+    @Test
+    void menuGroupWithoutVisibleEntriesIsHidden() {
+        user.visit("audit.html");
+        browser.value(
+                "import('/page/menu.js').then(({ showMenu }) => showMenu(true, (needed) =>"
+                        + " ['aaa.read', 'devices.read', 'audit.read'].includes(needed), ['aaa']))");
+        assertEquals(
+                List.of(
+                        "High availability: index",
+                        "AAA: logins,users,devices",
+                        "Administration: audit"),
+                strings(
+                        """
+                        [...document.querySelectorAll("#menu > :not([hidden])")].map((group) =>
+                          `${group.firstChild.textContent}: ${
+                            [...group.querySelectorAll("a:not([hidden])")].map((link) => link.id)}`)
+                        """));
+    }
+
+    @Test
+    void pageShowsAnOutageAndLinksToThePeerOfASilentNode() throws Exception {
+        server.node.members = Pair.members("GONE");
+        server.node.groups = Pair.group(Pair.instance("nms", null, "ALARM", "nobody-serves"));
+        user.visit("events.html?severity=ALARM");
+        user.sees("#cluster-state", "Cluster campus");
+        user.sees("#cluster-state", "2 of 3 members online");
+        user.sees(".trouble a[href='/instance.html?name=nms']", "nms");
+        assertEquals(1, user.count(".pill.alarm"));
+        browser.look("outage-line");
+
+        server.node.failure = new IllegalStateException("of this test");
+        user.sees(".pill", "No connection");
+        user.sees(".trouble .peer", "Open this page on beta");
+        assertEquals(
+                List.of("http://10.77.0.2:" + server.page().getPort() + "/events.html?severity=ALARM"),
+                strings("[...document.querySelectorAll('.peer')].map((link) => link.href)"));
+        browser.look("silent-node");
+
+        server.node.groups = Pair.group(Pair.instance("nms", "alpha", "GOOD", "normal"));
+        server.node.failure = null;
+        browser.until("document.querySelector('.pill.good') && !document.querySelector('.trouble')");
+    }
+
+    @Test
+    void headlineShowsTheLogOfACrashLoopAndThePeerOfASilentNode() throws Exception {
+        server.node.members = Pair.members("HEARD");
+        server.node.groups =
+                Pair.group(
+                        Pair.instance("nms", "alpha", "ALARM", "service-unsteady")
+                                .replace("\"pid\"", "\"endings\": 4, \"pid\"")
+                                .replace("\"gone\"", "\"service\": \"desk\", \"times\": \"4\", \"gone\"")
+                                .replace("advice.normal", "next.service-down"));
+        user.visit("index.html");
+        user.sees(".banner pre", "3 lines");
+        user.sees(".banner .command", "understudy log");
+        assertEquals(0, user.count(".trouble"));
+        browser.look("crash-loop");
+        server.node.failure = new IllegalStateException("of this test");
+        user.sees("[data-key=stale] .peer", "beta");
+    }
+
+    @Test
+    void pageShowsLoadingThenAnErrorAndRetriesOnRequest() throws Exception {
+        user.visit("audit.html");
+        browser.until("document.getElementById('records')");
+        // With the timers stopped, only the button can repeat the request.
+        browser.value(
+                """
+                Promise.all([import("/page/frame.js"), import("/page/dom.js")]).then(([frame, { h }]) => {
+                  const model = { silent: null };
+                  const draw = () => document.getElementById("all").replaceChildren(
+                    h("div", { class: "notes" }, frame.loadState(model)));
+                  const read = () => new Promise((resolve, reject) => { window.request = { resolve, reject }; });
+                  window.setTimeout = () => 0;
+                  draw();
+                  frame.readUntilAnswered({ model, read, draw });
+                })
+                """);
+        assertEquals(1, user.count("main .loading"));
+        browser.value("request.reject(new Error()); request = null");
+        browser.until("document.querySelector('.note.alarm .retry')");
+        assertEquals(0, user.count("main .loading"));
+        browser.click(".note.alarm .retry");
+        browser.until("request");
+        browser.value("request.resolve()");
+        browser.until("!document.querySelector('main .note, main .loading')");
+        user.visit("index.html");
+    }
+
+    @Test
+    void commandsAreFoundInSentencesOfEachLanguage() {
+        visit("index.html");
+        assertCommands("Go back: understudy apply --previous", "understudy apply --previous");
+        assertCommands("Check it, and run understudy status on beta.", "understudy status");
+        assertCommands("Run understudy split show 7. Then wait.", "understudy split show 7");
+        assertCommands("Run understudy release first", "understudy release first");
+        assertCommands(
+                "Undo it (understudy apply --previous) or run: systemctl start understudy-node",
+                "understudy apply --previous",
+                "systemctl start understudy-node");
+        assertCommands("请运行 understudy log nms db-1，然后重试。", "understudy log nms db-1");
+        assertCommands("「understudy backup status nms」で確認", "understudy backup status nms");
+        assertCommands("Start Understudy on beta as the user understudy owns it.");
+    }
+
+    private static void assertCommands(String sentence, String... commands) {
+        String parts =
+                "import('/page/command.js').then((module) => module.withCommands(%s))"
+                        .formatted(new TextNode(sentence));
+        assertEquals(
+                List.of(commands),
+                strings(parts + ".then((all) => all.flatMap((one) => one.dataset?.command ?? []))"));
+        assertEquals(
+                sentence,
+                String.join("", strings(parts + ".then((all) => all.map((one) => one.textContent ?? one))")));
+    }
+
+    @Test
+    void commandIsCopiedWithoutTheClipboardApiAndWrapsBetweenWords() {
+        user.visit("cluster-backup.html");
+        browser.size(400, 900);
+        browser.until("document.querySelector('.restore .command')");
+        // As on a page that came over plain HTTP.
+        browser.value(
+                """
+                Object.defineProperty(navigator, "clipboard", { value: undefined });
+                window.addEventListener("copy", (event) => { window.copied = event.clipboardData.getData("text/plain"); });
+                """);
+        browser.click(".restore .command");
+        user.sees("#toast", "Copied to clipboard");
+        String copied = browser.value("window.copied").asText();
+        assertTrue(copied.matches("understudy cluster-backup restore \\S+ --passphrase-file passphrase.txt"), copied);
+        assertEquals(
+                List.of(),
+                strings(
+                        """
+                        [...document.querySelectorAll(".command > span")].filter((word) => {
+                          const range = document.createRange();
+                          range.selectNodeContents(word);
+                          return word.textContent.length < 30 && range.getClientRects().length > 1;
+                        }).map((word) => word.textContent)
+                        """));
     }
 
     @Test
@@ -265,22 +419,23 @@ class ConsolePagesTest {
             assertTrue(server.get("/presence/users").body().contains(presence.longestName()));
             assertEquals(
                     1, licences.server.contents(1).get("tokens").size(), "looking changes nothing");
-            String user = radius.query("SELECT max(username) FROM radacct");
-            assertTrue(server.get("/aaa/sessions").body().contains(user));
+            String name = radius.query("SELECT max(username) FROM radacct");
+            assertTrue(server.get("/aaa/sessions").body().contains(name));
         } finally {
             Files.delete(run.resolve("part-presence"));
         }
     }
 
     private static List<String> cutTexts() throws IOException {
-        browser.value("import('/page/places.js').then((all) => { window.all = all.PLACES; })");
+        browser.value("import('/page/places.js').then((all) => { window.all = all.GROUPS; })");
         List<String> pages = new ArrayList<>();
-        browser.value("window.all.map((one) => one.page)").forEach(p -> pages.add(p.asText()));
+        browser.value("window.all.flatMap((group) => group.places).map((one) => one.page)").forEach(p -> pages.add(p.asText()));
         assertTrue(pages.size() > 3, pages::toString);
         List<String> cut = new ArrayList<>();
         for (String page : pages) {
             visit(page + ".html");
-            browser.until("document.getElementById('all').innerText.length > 20");
+            browser.until("document.querySelector('main').innerText.length > 20");
+            browser.until("!document.querySelector('.loading') && document.querySelector('.pill')");
             if (page.equals("about")) {
                 // Every other page is looked at by a test of its own.
                 browser.look(page);

@@ -97,15 +97,23 @@ class SignInPageTest {
         browser.until("document.querySelector('#ask input')?.value.startsWith('understudy_')");
         browser.look("token");
         browser.press(Browser.Key.ESCAPE);
-        enter("audit-text", "Backup-Robot");
-        browser.press(Browser.Key.ENTER);
-        browser.until("document.querySelectorAll('#audit-search ~ table tbody tr').length === 1");
-        assertTrue(text("#audit-search ~ table").contains("→ backup-robot: viewer"));
         browser.value("document.querySelector('details').open = true");
         browser.look("people-full");
 
+        browser.click("main a[href='audit.html']");
+        browser.until("document.querySelectorAll('#records tbody tr').length > 1");
+        browser.look("audit");
+        enter("audit-text", "Backup-Robot");
+        browser.press(Browser.Key.ENTER);
+        browser.until("document.querySelectorAll('#records tbody tr').length === 1");
+        assertTrue(text("#records").contains("→ backup-robot: viewer"));
+
         browser.click("#sign-out");
         browser.until("document.getElementById('user')?.checkVisibility()");
+        assertEquals("Sign in to Understudy", text("#who-title"));
+        browser.until("document.querySelector('#who-where dd')");
+        assertEquals("Cluster campus Node alpha", text("#who-where").replaceAll("\\s+", " "));
+        assertEquals("understudy people link", text("#who-help .command"));
         enter("user", "li.wei");
         enter("password", "wrong and wrong again");
         browser.press(Browser.Key.ENTER);
@@ -116,6 +124,7 @@ class SignInPageTest {
         browser.press(Browser.Key.ENTER);
         browser.until("document.getElementById('me').checkVisibility()");
         assertTrue(browser.value("document.getElementById('people').hidden").asBoolean());
+        assertTrue(browser.value("document.getElementById('audit').hidden").asBoolean());
         browser.value("void (location.href = '/people.html')");
         browser.until("document.querySelector('.note.alarm')?.innerText.includes('people.read')");
         browser.until("document.getElementById('me').checkVisibility()");
