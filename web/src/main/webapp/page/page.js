@@ -1,10 +1,11 @@
 // The Overview of all instances: what the node says of them, each second.
 
 import { watchBackup } from "../backup/status.js";
+import { mountDashboard } from "../dashboard/dashboard.js";
 import { letButtonsAct } from "./act.js";
 import { leaveTroubleToPage, setOverview } from "./clusterstate.js";
 import { watchCopies } from "./copying.js";
-import { morph } from "./dom.js";
+import { h, morph } from "./dom.js";
 import { readEvidence } from "./evidence.js";
 import { openPage, pause } from "./frame.js";
 import { hideWhatIsNotAllowed } from "./me.js";
@@ -18,9 +19,13 @@ const $ = (id) => document.getElementById(id);
 // `every` has a line for each instance, for the care of its copies; `view` those in full that need somebody.
 const fresh = () => newModel({ others: [], every: [], evidence: {} });
 const model = fresh();
+const dashboard = h("div");
 
 function draw() {
   morph($("all"), page(model));
+  if (!dashboard.isConnected) {
+    $("dashboard-slot")?.append(dashboard);
+  }
   hideWhatIsNotAllowed($("all"));
   const view = model.view;
   $("name").textContent = t("page.overview");
@@ -53,6 +58,7 @@ async function begin() {
   await openPage({ entered: () => {}, left: () => Object.assign(model, fresh()), draw });
   letButtonsAct({ model, draw });
   watchNode({ model, read, draw });
+  mountDashboard(dashboard);
   watchEvidence();
   watchBackup((status) => { model.backup = status; });
   watchEvents({ model, most: 1, draw: () => {} });

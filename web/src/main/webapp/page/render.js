@@ -37,6 +37,7 @@ export function page(model) {
     found.map((one) => matter(view, one, model.evidence[one.instance.name])),
     copyFindings(model).slice(0, MOST_NOTES).map((one) => note(one, " ", linkTo(one.instance.name))),
     backupWarning(model.backup),
+    h("div", { id: "dashboard-slot", "data-key": "dashboard", "data-slot": true }),
     folded("needs", lines.filter((one) => one.severity !== "good")),
     folded("well", lines.filter((one) => one.severity === "good")),
     protectionCard(view),
