@@ -20,10 +20,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Twelve incidents of a night, each caused on a real pair: the first lines of page, {@code status}
- * and {@code explain} say who serves, since when, what is wrong and why, and the next step, which
- * is then taken. Each ends with the pair whole again; those about the configuration come last, as
- * for minutes every failure is told with the change before it.
+ * Night-shift incidents 1 to 12 and a node that is cut off, each caused on a real pair: the first
+ * lines of page, {@code status} and {@code explain} give the state, the start time, the cause and
+ * the next step, which is then taken. Each ends with the pair healthy again; those about the
+ * configuration come last, as for minutes every failure is reported with the change before it.
+ *
+ * <p>{@link ServiceHealthIT} causes the incidents that need a running RADIUS server:
+ *
+ * <ul>
+ *   <li>13, RADIUS hangs: {@code hungServiceIsReportedAndRestarted}
+ *   <li>14, the nodes have different keys: {@code wrongKeyIsReportedAndTheAdviceFixesIt}
+ *   <li>15, its port is in use on one node: {@code portInUseOnTheStandbyIsReportedWithItsLog}
+ * </ul>
  */
 @Tag("slow")
 @Order(8)
@@ -91,11 +99,11 @@ class NightShiftIT {
                 Layout.ALPHA,
                 "service-stopped",
                 """
-                Service ticket-desk of play is DOWN: an operator stopped it on alpha.
-                Start ticket-desk when the work is done.
+                Service ticket-desk of play is DOWN: li.wei stopped it on alpha.
+                Start ticket-desk when the work is finished.
                 """,
                 """
-                play 的服务 ticket-desk 已中断：操作员在 alpha 上停止了它。
+                play 的服务 ticket-desk 已中断：li.wei 在 alpha 上停止了它。
                 工作完成后请启动 ticket-desk。
                 """);
         reader.page(cluster, Layout.ALPHA).click(".banner [data-do=START_SERVICE]");
@@ -114,14 +122,14 @@ class NightShiftIT {
                         Layout.ALPHA,
                         "held-down",
                         """
-                        play is DOWN, and held for maintenance by li.wei until …: nothing is done about it.
+                        play is DOWN and is not being recovered: li.wei put it into maintenance mode until … (a new disk).
                         Service ticket-desk on alpha was killed (signal 9).
-                        Release it: then it is started again or taken over.
+                        End maintenance mode; the instance is then restarted or failed over.
                         """,
                         """
-                        play 已中断，且由 li.wei 为维护而保留至 …：系统不会处理。
+                        play 已中断，且不会自动恢复：li.wei 将其置于维护模式至 …（a new disk）。
                         alpha 上的服务 ticket-desk 被强行终止（信号 9）。
-                        请解除保留：随后它会重新启动或被接管。
+                        请结束维护模式：随后实例会重启或故障转移。
                         """);
         reader.does(cluster, Layout.ALPHA, next);
         cluster.bringHome();
@@ -138,14 +146,14 @@ class NightShiftIT {
                         Layout.BETA,
                         "waits-for-fallback",
                         """
-                        beta serves play; alpha is ready again, and nothing is missing.
+                        play is active on beta; alpha is in sync and ready for failback.
                         It was moved because the database failed on alpha.
-                        There is no hurry: move it back to alpha at a quiet hour.
+                        Not urgent: fail back to alpha in a maintenance window.
                         """,
                         """
-                        beta 为 play 提供服务；alpha 已重新就绪，什么都不缺。
+                        play 正在 beta 上运行；alpha 已同步，可以回切。
                         因 alpha 上的数据库故障而移动。
-                        不急：在空闲时段将其移回 alpha。
+                        不紧急：请在维护窗口回切到 alpha。
                         """);
         reader.does(cluster, Layout.BETA, next);
         cluster.awaitNormal();
@@ -161,13 +169,13 @@ class NightShiftIT {
                 Layout.ALPHA,
                 "not-redundant",
                 """
-                alpha serves play, but witness is missing: if beta fails too, play stops.
-                Understudy has ended on witness.
+                play is active on alpha, but witness is unreachable: if beta also fails, play stops.
+                Understudy is not running on witness.
                 Start Understudy on witness (…): systemctl start understudy-witness
                 """,
                 """
-                alpha 为 play 提供服务，但 witness 缺失：如果 beta 也发生故障，play 就会中断。
-                witness 上的 Understudy 已结束。
+                play 正在 alpha 上运行，但 witness 不可达：如果 beta 也发生故障，play 就会中断。
+                witness 上的 Understudy 未运行。
                 在 witness (…) 上启动 Understudy：systemctl start understudy-witness
                 """);
         cluster.member(Layout.WITNESS).start();
@@ -184,13 +192,13 @@ class NightShiftIT {
                 Layout.ALPHA,
                 "standby-down",
                 """
-                alpha serves play, and nobody stands by: beta is missing. If witness fails too, play stops.
-                Understudy has ended on beta.
+                play is active on alpha without a standby: beta is unreachable, so new data has only one copy. If witness also fails, play stops.
+                Understudy is not running on beta.
                 Start Understudy on beta (…): systemctl start understudy-node
                 """,
                 """
-                alpha 为 play 提供服务，但无人待命：beta 缺失。如果 witness 也发生故障，play 就会中断。
-                beta 上的 Understudy 已结束。
+                play 正在 alpha 上运行，但没有备用节点：beta 不可达，新数据只有一份。如果 witness 也发生故障，play 就会中断。
+                beta 上的 Understudy 未运行。
                 在 beta (…) 上启动 Understudy：systemctl start understudy-node
                 """);
         cluster.killNodes(List.of(Layout.WITNESS));
@@ -200,12 +208,12 @@ class NightShiftIT {
                 Layout.ALPHA,
                 "no-majority",
                 """
-                play is DOWN: beta, witness cannot be reached, and alpha must not serve alone.
-                Start beta, witness, or mend the network: play then comes back by itself, and nothing is lost.
+                play is DOWN: beta, witness cannot be reached, and alpha must not run it alone.
+                Either one is enough to restore the majority, and no data is lost. Repair the network, or start Understudy on beta (…): systemctl start understudy-node
                 """,
                 """
                 play 已中断：无法连接 beta, witness，而 alpha 不得单独提供服务。
-                启动 beta, witness，或修复网络：play 随后会自行恢复，不会丢失任何数据。
+                恢复其中任一成员即可重新构成多数，且不会丢失数据。请修复网络，或在 beta (…) 上启动 Understudy：systemctl start understudy-node
                 """);
         cluster.startAll(List.of(Layout.BETA, Layout.WITNESS));
         cluster.awaitNormal();
@@ -222,13 +230,13 @@ class NightShiftIT {
                 Layout.BETA,
                 "home-back-soon",
                 """
-                beta serves play; alpha failed and is coming back by itself.
-                The server of alpha ended and is being started again.
-                Nothing needs to be done.
+                play is active on beta; alpha failed and is restarting automatically.
+                The server process on alpha exited and is being restarted.
+                No action is needed.
                 """,
                 """
-                beta 为 play 提供服务；alpha 发生故障，正在自行恢复。
-                alpha 的服务器已结束，正在重新启动。
+                play 正在 beta 上运行；alpha 发生故障，正在自动重启。
+                alpha 上的服务器进程已退出，正在重新启动。
                 无需操作。
                 """);
         cluster.awaitWhole(Layout.BETA);
@@ -248,14 +256,14 @@ class NightShiftIT {
                 other,
                 (active.equals(Layout.ALPHA) ? "home" : "standby") + "-back-soon",
                 """
-                %s serves play; %s failed and is coming back by itself.
-                The server of %2$s hung; it was ended and is being started again.
-                Nothing needs to be done.
+                play is active on %s; %s failed and is restarting automatically.
+                The server process on %2$s hung; it was killed and is being restarted.
+                No action is needed.
                 """
                         .formatted(other, active),
                 """
-                %s 为 play 提供服务；%s 发生故障，正在自行恢复。
-                %2$s 的服务器曾挂起，已被终止，正在重新启动。
+                play 正在 %s 上运行；%s 发生故障，正在自动重启。
+                %2$s 上的服务器进程曾挂起，已被终止，正在重新启动。
                 无需操作。
                 """
                         .formatted(other, active));
@@ -276,11 +284,11 @@ class NightShiftIT {
                         "node-stopped",
                         """
                         play is DOWN: alpha was shut down without a handover.
-                        It comes back by itself with alpha. To serve it on beta meanwhile, say failover.
+                        It starts automatically when alpha is back. To run it on beta until then, fail over.
                         """,
                         """
                         play 已中断：alpha 已关闭，且未进行切换。
-                        alpha 启动后它会自行恢复。若要在此期间由 beta 提供服务，请执行故障转移。
+                        alpha 启动后它会自动恢复。若要在此期间由 beta 提供服务，请执行故障转移。
                         """);
         assertTrue(alpha.awaitEnd(LIMIT).isPresent(), alpha::lastWords);
         reader.does(cluster, Layout.BETA, next);
@@ -306,8 +314,8 @@ class NightShiftIT {
                 "12-all-killed",
                 cluster,
                 Layout.ALPHA,
-                "Nobody served play from … the nodes were off.",
-                "各节点已关闭。");
+                "play was down from … the nodes were offline.",
+                "各节点处于离线状态。");
     }
 
     @Test
@@ -323,13 +331,13 @@ class NightShiftIT {
                         "service-unsteady",
                         """
                         play keeps failing: its service fee-desk has failed … times.
-                        Service fee-desk on alpha ended with status 3. Read its last words there: understudy log play fee-desk
-                        li.wei changed the configuration … s ago (services). If that is the cause, go back: understudy apply --previous
+                        Service fee-desk on alpha exited with status 3. See its log: understudy log play fee-desk
+                        li.wei changed the configuration … s ago (services). If that is the cause, roll back: understudy apply --previous
                         """,
                         """
                         play 反复发生故障：其服务 fee-desk 已发生 … 次故障。
-                        alpha 上的服务 fee-desk 以状态 3 结束。请在该节点上查看它最后的输出：understudy log play fee-desk
-                        li.wei 在此前 … 秒更改了配置（services）。如果原因在此，请退回：understudy apply --previous
+                        alpha 上的服务 fee-desk 以状态 3 退出。请查看其日志：understudy log play fee-desk
+                        li.wei 在此前 … 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
                         """);
         String log = WokenReader.run(cluster, Layout.ALPHA, "log", Layout.INSTANCE, "fee-desk");
         assertTrue(log.contains("cannot read table fees"), log);
@@ -342,6 +350,19 @@ class NightShiftIT {
     void aColleagueAppliesAWrongConfiguration(Cluster cluster) throws Exception {
         String group = Files.readString(cluster.layout().groupFile());
         cluster.apply(group.replace("cli.demo.TicketDesk", "cli.demo.TicketDisk"));
+        reader.reads(
+                "11-change-not-in-effect",
+                cluster,
+                Layout.ALPHA,
+                "change-waiting",
+                """
+                play is active on alpha; a change to ticket-desk is not in effect on alpha yet.
+                Before any move, undo the change (understudy apply --previous) or test it on alpha
+                """,
+                """
+                play 正在 alpha 上运行；对 ticket-desk 的更改尚未在 alpha 上生效。
+                在任何切换之前，请撤销更改（understudy apply --previous），或在 alpha 上验证
+                """);
         // A service goes on as it was started, until it fails for any reason.
         Host.signal("KILL", desk(cluster, Layout.ALPHA));
         String next =
@@ -351,14 +372,14 @@ class NightShiftIT {
                         Layout.ALPHA,
                         "failed-mode",
                         """
-                        play is DOWN: it failed, and no other node can take it.
-                        Service ticket-desk on … ended with status 1. Read its last words there: understudy log play ticket-desk
-                        li.wei changed the configuration … s ago (services). If that is the cause, go back: understudy apply --previous
+                        play is DOWN: it failed, and no other node can take over.
+                        Service ticket-desk on … exited with status 1. See its log: understudy log play ticket-desk
+                        li.wei changed the configuration … s ago (services). If that is the cause, roll back: understudy apply --previous
                         """,
                         """
                         play 已中断：它发生故障，且没有其他节点能接管。
-                        … 上的服务 ticket-desk 以状态 1 结束。请在该节点上查看它最后的输出：understudy log play ticket-desk
-                        li.wei 在此前 … 秒更改了配置（services）。如果原因在此，请退回：understudy apply --previous
+                        … 上的服务 ticket-desk 以状态 1 退出。请查看其日志：understudy log play ticket-desk
+                        li.wei 在此前 … 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
                         """);
         reader.does(cluster, Layout.ALPHA, next);
         cluster.bringHome();
@@ -371,19 +392,19 @@ class NightShiftIT {
         List<Long> others = List.of(cluster.server(Layout.BETA), cluster.server(Layout.WITNESS));
         others.forEach(cluster::stop);
         reader.reads(
-                "13-cut-off",
+                "cut-off",
                 cluster,
                 Layout.ALPHA,
                 "cut-off",
                 """
-                From alpha nobody can tell whether play is served: beta cannot be reached.
-                beta may be serving it where alpha cannot see that.
-                Look at beta itself. If it does not serve there, start beta, witness, or mend the network: it then comes back by itself.
+                The state of play is unknown: alpha cannot reach beta.
+                It may be active on beta, which alpha cannot check.
+                Check the status on beta. If the instance is not active there, start beta, witness or repair the network; it then recovers automatically.
                 """,
                 """
-                从 alpha 无法得知 play 是否有节点提供服务：无法连接 beta。
-                beta 可能正在为其提供服务，只是 alpha 看不到。
-                请直接查看 beta。如果那里也没有提供服务，请启动 beta, witness，或修复网络：随后会自行恢复。
+                play 的状态未知：alpha 无法连接 beta。
+                它可能正在 beta 上运行，而 alpha 无法确认。
+                请在 beta 上查看状态。如果实例未在那里运行，请启动 beta, witness 或修复网络；随后会自动恢复。
                 """);
         others.forEach(cluster::cont);
         cluster.bringHome();

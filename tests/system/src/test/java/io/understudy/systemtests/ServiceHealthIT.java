@@ -2,6 +2,7 @@ package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.understudy.core.view.ClusterView;
@@ -9,8 +10,10 @@ import io.understudy.core.view.Headline;
 import io.understudy.presence.bench.ChatSite;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -164,6 +167,49 @@ class ServiceHealthIT {
             restart(name);
         }
         awaitHealthy();
+    }
+
+    @Test
+    @Tag("slow")
+    void portInUseOnTheStandbyIsReportedWithItsLog() throws IOException {
+        String radius = "instances/" + Layout.INSTANCE + "/services/radius/";
+        NodeApi beta = cluster.node(Layout.BETA);
+        NodeApi.Answer stopped = beta.part("POST", radius + "stop", "{}");
+        assertEquals(2, stopped.status() / 100, stopped::body);
+        InetSocketAddress address =
+                new InetSocketAddress(cluster.layout().address(Layout.BETA), 24052);
+        try (DatagramSocket taken =
+                Await.value(
+                        "RADIUS on beta releases its port",
+                        LIMIT,
+                        cluster::describe,
+                        () -> bind(address))) {
+            beta.part("POST", radius + "start", "{}");
+
+            Headline headline = WokenReader.await(cluster, Layout.ALPHA, "service-failed");
+
+            assertEquals(Layout.BETA, headline.what().values().get("at"));
+            assertTrue(
+                    headline.next().text().endsWith("understudy log play radius"),
+                    headline::toString);
+            Await.until(
+                    "the advised command shows the cause",
+                    LIMIT,
+                    () ->
+                            WokenReader.run(cluster, Layout.ALPHA, "log", Layout.INSTANCE, "radius")
+                                    .contains("port " + taken.getLocalPort()));
+        } finally {
+            beta.part("POST", radius + "restart", "{}");
+        }
+        awaitHealthy();
+    }
+
+    private static Optional<DatagramSocket> bind(InetSocketAddress address) {
+        try {
+            return Optional.of(new DatagramSocket(address));
+        } catch (SocketException inUse) {
+            return Optional.empty();
+        }
     }
 
     private void awaitReport(String name, String gravity, String cause) {

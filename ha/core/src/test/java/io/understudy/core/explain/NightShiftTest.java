@@ -5,12 +5,14 @@ import static io.understudy.core.explain.DrivenPair.BETA;
 import static io.understudy.core.explain.DrivenPair.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.core.text.Messages;
+import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.ExplanationView.WhyNot;
@@ -24,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The headlines of twelve incidents, in two languages, for somebody who was woken up. */
+/** The headlines of fifteen night-shift incidents, in English and Chinese. */
 class NightShiftTest {
 
     private static final Map<String, Long> NO_AGES = Map.of();
@@ -87,13 +89,13 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, silent("alpha"), part(betaServes().contact(Contact.GONE))),
                 """
-                beta serves nms; alpha failed and is coming back by itself.
-                The server of alpha ended and is being started again.
-                Nothing needs to be done.
+                nms is active on beta; alpha failed and is restarting automatically.
+                The server process on alpha exited and is being restarted.
+                No action is needed.
                 """,
                 """
-                beta 为 nms 提供服务；alpha 发生故障，正在自行恢复。
-                alpha 的服务器已结束，正在重新启动。
+                nms 正在 beta 上运行；alpha 发生故障，正在自动重启。
+                alpha 上的服务器进程已退出，正在重新启动。
                 无需操作。
                 """);
     }
@@ -108,13 +110,13 @@ class NightShiftTest {
                 seen.headline(NO_AGES, part(alphaServes()), part(standby())),
                 """
                 nms keeps failing: its service ticket-desk has failed 4 times.
-                Service ticket-desk on alpha ended with status 3. Read its last words there: understudy log nms ticket-desk
-                li.wei changed the configuration 80 s ago (services). If that is the cause, go back: understudy apply --previous
+                Service ticket-desk on alpha exited with status 3. See its log: understudy log nms ticket-desk
+                li.wei changed the configuration 80 s ago (services). If that is the cause, roll back: understudy apply --previous
                 """,
                 """
                 nms 反复发生故障：其服务 ticket-desk 已发生 4 次故障。
-                alpha 上的服务 ticket-desk 以状态 3 结束。请在该节点上查看它最后的输出：understudy log nms ticket-desk
-                li.wei 在此前 80 秒更改了配置（services）。如果原因在此，请退回：understudy apply --previous
+                alpha 上的服务 ticket-desk 以状态 3 退出。请查看其日志：understudy log nms ticket-desk
+                li.wei 在此前 80 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
                 """);
     }
 
@@ -126,15 +128,15 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, part(alpha), part(betaServes().contact(Contact.HEARD))),
                 """
-                beta serves nms; alpha is ready again, and nothing is missing.
+                nms is active on beta; alpha is in sync and ready for failback.
                 It was moved because the database failed on alpha.
-                There is no hurry: move it back to alpha at a quiet hour.
+                Not urgent: fail back to alpha in a maintenance window.
                 [FALLBACK]
                 """,
                 """
-                beta 为 nms 提供服务；alpha 已重新就绪，什么都不缺。
+                nms 正在 beta 上运行；alpha 已同步，可以回切。
                 因 alpha 上的数据库故障而移动。
-                不急：在空闲时段将其移回 alpha。
+                不紧急：请在维护窗口回切到 alpha。
                 [FALLBACK]
                 """);
     }
@@ -145,13 +147,13 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, part(alphaServes().contact(Contact.GONE)), silent("beta")),
                 """
-                alpha serves nms, and nobody stands by: beta is missing. If witness fails too, nms stops.
-                Understudy has ended on beta.
+                nms is active on alpha without a standby: beta is unreachable, so new data has only one copy. If witness also fails, nms stops.
+                Understudy is not running on beta.
                 Start Understudy on beta (127.0.0.1): systemctl start understudy-node
                 """,
                 """
-                alpha 为 nms 提供服务，但无人待命：beta 缺失。如果 witness 也发生故障，nms 就会中断。
-                beta 上的 Understudy 已结束。
+                nms 正在 alpha 上运行，但没有备用节点：beta 不可达，新数据只有一份。如果 witness 也发生故障，nms 就会中断。
+                beta 上的 Understudy 未运行。
                 在 beta (127.0.0.1) 上启动 Understudy：systemctl start understudy-node
                 """);
     }
@@ -162,12 +164,12 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, part(alphaServes()), part(standby())),
                 """
-                alpha serves nms, but witness is missing: if beta fails too, nms stops.
-                witness does not answer: its host is off, or the network to it is cut.
-                Look at the host of witness (127.0.0.1) and at the network to it.
+                nms is active on alpha, but witness is unreachable: if beta also fails, nms stops.
+                witness is not responding: its host is down, or the network connection to it has failed.
+                Check the host of witness (127.0.0.1) and its network connection.
                 """,
                 """
-                alpha 为 nms 提供服务，但 witness 缺失：如果 beta 也发生故障，nms 就会中断。
+                nms 正在 alpha 上运行，但 witness 不可达：如果 beta 也发生故障，nms 就会中断。
                 witness 无响应：其主机已关闭，或到它的网络已中断。
                 检查 witness (127.0.0.1) 的主机及到它的网络。
                 """);
@@ -185,14 +187,14 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, silent("alpha"), part(betaAlone())),
                 """
-                nms is DOWN: alpha, witness cannot be reached, and beta must not serve alone.
-                It takes two members to decide who may serve: so two nodes never serve at once.
-                Start alpha, witness, or mend the network: nms then comes back by itself, and nothing is lost.
+                nms is DOWN: alpha, witness cannot be reached, and beta must not run it alone.
+                A majority of two members is required, so that two nodes are never active at the same time.
+                Either one is enough to restore the majority, and no data is lost. Repair the network, or start Understudy on alpha (127.0.0.1): systemctl start understudy-node
                 """,
                 """
                 nms 已中断：无法连接 alpha, witness，而 beta 不得单独提供服务。
-                需要两个成员才能决定由谁提供服务：这样绝不会有两个节点同时提供服务。
-                启动 alpha, witness，或修复网络：nms 随后会自行恢复，不会丢失任何数据。
+                需要两个成员构成多数，以免两个节点同时成为主用。
+                恢复其中任一成员即可重新构成多数，且不会丢失数据。请修复网络，或在 alpha (127.0.0.1) 上启动 Understudy：systemctl start understudy-node
                 """);
     }
 
@@ -202,14 +204,14 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, silent("alpha"), part(betaAlone())),
                 """
-                From beta nobody can tell whether nms is served: alpha cannot be reached.
-                alpha may be serving it where beta cannot see that.
-                Look at alpha itself. If it does not serve there, start alpha, witness, or mend the network: it then comes back by itself.
+                The state of nms is unknown: beta cannot reach alpha.
+                It may be active on alpha, which beta cannot check.
+                Check the status on alpha. If the instance is not active there, start alpha, witness or repair the network; it then recovers automatically.
                 """,
                 """
-                从 beta 无法得知 nms 是否有节点提供服务：无法连接 alpha。
-                alpha 可能正在为其提供服务，只是 beta 看不到。
-                请直接查看 alpha。如果那里也没有提供服务，请启动 alpha, witness，或修复网络：随后会自行恢复。
+                nms 的状态未知：beta 无法连接 alpha。
+                它可能正在 alpha 上运行，而 beta 无法确认。
+                请在 alpha 上查看状态。如果实例未在那里运行，请启动 alpha, witness 或修复网络；随后会自动恢复。
                 """);
     }
 
@@ -222,15 +224,15 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, part(alphaServes()), part(standby())),
                 """
-                nms is DOWN, and held for maintenance by li.wei until 11:00: nothing is done about it.
+                nms is DOWN and is not being recovered: li.wei put it into maintenance mode until 11:00 (new disk).
                 Service disk on alpha was killed (signal 9).
-                Release it: then it is started again or taken over.
+                End maintenance mode; the instance is then restarted or failed over.
                 [RELEASE]
                 """,
                 """
-                nms 已中断，且由 li.wei 为维护而保留至 11:00：系统不会处理。
+                nms 已中断，且不会自动恢复：li.wei 将其置于维护模式至 11:00（new disk）。
                 alpha 上的服务 disk 被强行终止（信号 9）。
-                请解除保留：随后它会重新启动或被接管。
+                请结束维护模式：随后实例会重启或故障转移。
                 [RELEASE]
                 """);
     }
@@ -240,15 +242,16 @@ class NightShiftTest {
         reads(
                 Seen.serving("alpha")
                         .stoppedByHand("alpha")
+                        .stopRequested("web", "li.wei from 10.0.0.7")
                         .headline(NO_AGES, part(alphaServes()), part(standby())),
                 """
-                Service web of nms is DOWN: an operator stopped it on alpha.
-                It stays stopped until it is started by hand or the instance is started anew.
-                Start web when the work is done.
+                Service web of nms is DOWN: li.wei stopped it on alpha.
+                It stays stopped until it is started manually or the instance is restarted.
+                Start web when the work is finished.
                 [START_SERVICE]
                 """,
                 """
-                nms 的服务 web 已中断：操作员在 alpha 上停止了它。
+                nms 的服务 web 已中断：li.wei 在 alpha 上停止了它。
                 在手动启动它或重新启动实例之前，它保持停止。
                 工作完成后请启动 web。
                 [START_SERVICE]
@@ -264,14 +267,14 @@ class NightShiftTest {
                 seen.headline(NO_AGES, silent("alpha"), part(beta.contact(Contact.GONE))),
                 """
                 nms is DOWN: alpha was shut down without a handover.
-                What is stopped on purpose is not taken over by itself.
-                It comes back by itself with alpha. To serve it on beta meanwhile, say failover.
+                A planned shutdown does not trigger an automatic failover.
+                It starts automatically when alpha is back. To run it on beta until then, fail over.
                 [FAILOVER]
                 """,
                 """
                 nms 已中断：alpha 已关闭，且未进行切换。
-                有意停止的不会被自动接管。
-                alpha 启动后它会自行恢复。若要在此期间由 beta 提供服务，请执行故障转移。
+                计划内关机不会触发自动故障转移。
+                alpha 启动后它会自动恢复。若要在此期间由 beta 提供服务，请执行故障转移。
                 [FAILOVER]
                 """);
     }
@@ -282,13 +285,13 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, silent("alpha"), part(betaServes().contact(Contact.GONE))),
                 """
-                beta serves nms; alpha failed and is coming back by itself.
-                The server of alpha hung; it was ended and is being started again.
-                Nothing needs to be done.
+                nms is active on beta; alpha failed and is restarting automatically.
+                The server process on alpha hung; it was killed and is being restarted.
+                No action is needed.
                 """,
                 """
-                beta 为 nms 提供服务；alpha 发生故障，正在自行恢复。
-                alpha 的服务器曾挂起，已被终止，正在重新启动。
+                nms 正在 beta 上运行；alpha 发生故障，正在自动重启。
+                alpha 上的服务器进程曾挂起，已被终止，正在重新启动。
                 无需操作。
                 """);
     }
@@ -300,14 +303,14 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, part(alpha), triedInVain("beta")),
                 """
-                nms is DOWN: it failed, and no other node can take it.
-                Service web on alpha ended with status 127. Read its last words there: understudy log nms web
-                li.wei changed the configuration 40 s ago (services). If that is the cause, go back: understudy apply --previous
+                nms is DOWN: it failed, and no other node can take over.
+                Service web on alpha exited with status 127. See its log: understudy log nms web
+                li.wei changed the configuration 40 s ago (services). If that is the cause, roll back: understudy apply --previous
                 """,
                 """
                 nms 已中断：它发生故障，且没有其他节点能接管。
-                alpha 上的服务 web 以状态 127 结束。请在该节点上查看它最后的输出：understudy log nms web
-                li.wei 在此前 40 秒更改了配置（services）。如果原因在此，请退回：understudy apply --previous
+                alpha 上的服务 web 以状态 127 退出。请查看其日志：understudy log nms web
+                li.wei 在此前 40 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
                 """);
     }
 
@@ -317,11 +320,122 @@ class NightShiftTest {
                 Map.of("from", "03:12:08", "to", "03:12:32", "seconds", "24", "cause", "OFF");
         Optional<InstanceName> nms = Optional.of(InstanceName.of("nms"));
         assertEquals(
-                "Nobody served nms from 03:12:08 to 03:12:32, 24 s: the nodes were off.",
+                "nms was down from 03:12:08 to 03:12:32, 24 s: the nodes were offline.",
                 Messages.in(Locale.ENGLISH).event("OUTAGE", nms, outage));
         assertEquals(
-                "从 03:12:08 到 03:12:32 无节点为 nms 提供服务，共 24 秒：各节点已关闭。",
+                "nms 从 03:12:08 到 03:12:32 中断，共 24 秒：各节点处于离线状态。",
                 Messages.in(Locale.SIMPLIFIED_CHINESE).event("OUTAGE", nms, outage));
+    }
+
+    private static Headline atHome(Seen seen) {
+        return seen.headline(NO_AGES, part(alphaServes()), part(standby()));
+    }
+
+    @Test
+    void aReturnedHomeNodeIsNotCalledInSyncBeforeItIs() {
+        DrivenPair alpha =
+                DrivenPair.node(ALPHA, true, false).watching(BETA, entry(BETA, false, BETA));
+        Seen seen = Seen.serving("beta").onlyInSync("beta").offering("FALLBACK");
+        Headline headline = seen.headline(NO_AGES, part(alpha), part(betaServes()));
+        assertEquals(
+                "nms is active on beta; the replica on alpha is not in sync.",
+                headline.what().text());
+        assertNull(headline.remedy());
+    }
+
+    @Test
+    void anInstanceWithoutDataIsNotSaidToHaveOneCopy() {
+        Seen seen = Seen.serving("alpha").withoutData().lost("beta", "GONE");
+        Headline headline =
+                seen.headline(NO_AGES, part(alphaServes().contact(Contact.GONE)), silent("beta"));
+        assertEquals("what.alone-last", headline.what().key());
+    }
+
+    @Test
+    void aMemberThatIsRestartingIsNotToBeStartedForTheMajority() {
+        Seen seen = Seen.nobody().from("beta").lost("alpha", "GONE").lost("witness", "GONE");
+        Headline headline =
+                seen.how("alpha", "RESTARTING")
+                        .headline(NO_AGES, silent("alpha"), part(betaAlone()));
+        assertEquals("next.no-majority", headline.next().key());
+    }
+
+    @Test
+    void aStoppedServiceIsNotAttributedToWhoStoppedAnother() {
+        Seen seen = Seen.serving("alpha").stoppedByHand("alpha").stopRequested("reports", "ann");
+        assertEquals(
+                "Service web of nms is DOWN: an operator stopped it on alpha.",
+                atHome(seen).what().text());
+    }
+
+    @Test
+    void aBrokenStartCommandWasJustApplied() {
+        reads(
+                atHome(Seen.serving("alpha").changeWaiting("web")),
+                """
+                nms is active on alpha; a change to web is not in effect on alpha yet.
+                The service still runs with its old settings. The next restart, failover or failback uses the new ones, and fails if they are wrong.
+                Before any move, undo the change (understudy apply --previous) or test it on alpha: understudy service restart nms web
+                """,
+                """
+                nms 正在 alpha 上运行；对 web 的更改尚未在 alpha 上生效。
+                该服务仍按旧设置运行。下一次重启、故障转移或回切将使用新设置；若新设置有误，则会失败。
+                在任何切换之前，请撤销更改（understudy apply --previous），或在 alpha 上验证：understudy service restart nms web
+                """);
+    }
+
+    @Test
+    void radiusHangs() {
+        Phrase hung = Phrase.of("heard.health-hung", 2);
+        reads(
+                atHome(Seen.serving("alpha").radius("alpha", "DOWN", hung.toString())),
+                """
+                Service radius of nms is DOWN: it is not responding on alpha, the active node.
+                Error: %s
+                If it does not recover within seconds, fix the cause. See its log: understudy log nms radius
+                """
+                        .formatted(hung),
+                """
+                nms 的服务 radius 已中断：它在主用节点 alpha 上无响应。
+                错误：%s
+                若数秒内未恢复，请排除故障原因。查看其日志：understudy log nms radius
+                """
+                        .formatted(hung.in(Locale.SIMPLIFIED_CHINESE)));
+    }
+
+    @Test
+    void theNodesHaveDifferentRadiusKeys() {
+        Phrase differs = Phrase.of("heard.health-key-differs", "beta");
+        reads(
+                atHome(Seen.serving("alpha").radius("alpha", "RUNNING", differs.toString())),
+                """
+                nms is active on alpha; its service radius reports a problem on alpha.
+                Error: %s
+                Fix the cause on alpha; a restart alone does not help.
+                """
+                        .formatted(differs),
+                """
+                nms 正在 alpha 上运行；其服务 radius 在 alpha 上报告了问题。
+                错误：%s
+                请排除 alpha 上的故障原因；仅重启无法解决。
+                """
+                        .formatted(differs.in(Locale.SIMPLIFIED_CHINESE)));
+    }
+
+    @Test
+    void theRadiusPortIsInUseOnTheStandby() {
+        reads(
+                atHome(Seen.serving("alpha").radius("beta", "FAILED", ServiceEnd.said(1))),
+                """
+                nms is active on alpha; its service radius has failed on beta.
+                Service radius on beta exited with status 1. See its log: understudy log nms radius
+                Fix the error; the service is retried automatically and causes no failover. See its log: understudy log nms radius
+                """,
+                """
+                nms 正在 alpha 上运行；其服务 radius 在 beta 上发生故障。
+                beta 上的服务 radius 以状态 1 退出。请查看其日志：understudy log nms radius
+                请排除故障；该服务会自动重试，不会引起故障转移。请查看其日志：understudy log nms radius
+                """);
     }
 
     @Test
