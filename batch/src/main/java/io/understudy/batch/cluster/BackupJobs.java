@@ -209,6 +209,7 @@ final class BackupJobs {
             }
         } catch (IOException | RefusedException | RuntimeException e) {
             BackupException failure = BackupException.of(e);
+            recordVerification(job, step, Optional.of(failure));
             try {
                 job.discard();
             } catch (IOException stays) {
@@ -219,8 +220,19 @@ final class BackupJobs {
         } finally {
             job.workOn(null);
         }
+        recordVerification(job, step, Optional.empty());
         if (step == Step.PRUNE || step == Step.VERIFY) {
             end(job, Optional.empty());
+        }
+    }
+
+    /** Each new archive is read back, which verifies it as a later request does. */
+    private void recordVerification(BackupJob job, Step step, Optional<BackupException> failure) {
+        if (step == Step.CHECK || step == Step.VERIFY) {
+            node.backupVerified(
+                    Optional.empty(),
+                    job.snapshot().archive(),
+                    failure.map(e -> e.problem().toString()));
         }
     }
 

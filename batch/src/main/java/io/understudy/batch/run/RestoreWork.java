@@ -320,6 +320,10 @@ final class RestoreWork {
         String now = node.wall().instant().toString();
         CopySetView.Drill drill =
                 new CopySetView.Drill(id.text(), now, problem == null, millis, problem);
+        node.backupVerified(
+                Optional.of(cold.instance()),
+                cold.name() + " " + id.text(),
+                Optional.ofNullable(problem));
         folder.drilled(cold.instance(), cold.name(), id, drill);
     }
 }

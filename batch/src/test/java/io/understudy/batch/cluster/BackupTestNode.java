@@ -34,6 +34,10 @@ import java.util.function.LongSupplier;
 final class BackupTestNode implements AutoCloseable {
 
     final List<String> events = new CopyOnWriteArrayList<>();
+
+    /** Whether each verification passed. */
+    final List<Boolean> verifications = new CopyOnWriteArrayList<>();
+
     final Path data;
     final Peering peering;
     final ClusterBackupService backups;
@@ -102,6 +106,7 @@ final class BackupTestNode implements AutoCloseable {
             case "keeper" -> Optional.of(new Keeper()).filter(any -> isActive());
             case "wall" -> Clock.fixed(shared.now, ZoneOffset.UTC);
             case "nanos" -> (LongSupplier) () -> shared.now.toEpochMilli() * 1_000_000;
+            case "backupVerified" -> verifications.add(((Optional<?>) arguments[2]).isEmpty());
             case "tell" -> events.add(arguments[1] + " " + arguments[2]);
             default -> throw new UnsupportedOperationException(method);
         };

@@ -168,6 +168,7 @@ class ClusterBackupServiceTest {
         }
         assertEquals(Collections.nCopies(3, "INFO CLUSTER_BACKUP_DONE"), alpha.events);
         assertEquals(List.of(), beta.events);
+        assertEquals(List.of(true, true, true), alpha.verifications);
         assertEquals(
                 List.of("2026-03-04T02:02:00Z", "2026-03-03T02:01:00Z"),
                 alpha.backups.archives().archives().stream().map(BackupArchive::created).toList());

@@ -57,6 +57,9 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     public volatile ConfigurationView configuration = new ConfigurationView("0.0", "");
     public final List<EventView> events = new CopyOnWriteArrayList<>();
 
+    /** Each backup verification with its result. */
+    public final List<String> verifications = new CopyOnWriteArrayList<>();
+
     /** By {@code instance/database}. */
     public final Map<String, CopyKeeper> keepers = new ConcurrentHashMap<>();
 
@@ -268,6 +271,12 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     @Override
     public PeerClient client() {
         return client;
+    }
+
+    @Override
+    public void backupVerified(
+            Optional<InstanceName> instance, String backup, Optional<String> problem) {
+        verifications.add(backup + ": " + problem.orElse("passed"));
     }
 
     @Override

@@ -1,6 +1,10 @@
 package io.understudy.node;
 
 import io.understudy.cluster.events.EventLog;
+import io.understudy.core.node.NodeName;
+import io.understudy.node.access.NodeAccess;
+import io.understudy.node.availability.AvailabilityHistory;
+import io.understudy.node.availability.HistoryTask;
 import io.understudy.node.configuration.RecentChanges;
 import io.understudy.node.history.DecisionRecorder;
 import io.understudy.node.history.Happenings;
@@ -8,7 +12,11 @@ import io.understudy.node.history.Moves;
 import io.understudy.node.split.SplitRepository;
 import io.understudy.node.status.EventTimes;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** The events, moves, configuration changes and recovery decisions that a node records. */
 record HistorySubsystem(
@@ -16,6 +24,7 @@ record HistorySubsystem(
         RecentChanges changes,
         Moves moves,
         EventTimes times,
+        AvailabilityHistory availability,
         DecisionRecorder recorder,
         SplitRepository splits) {
 
@@ -28,16 +37,53 @@ record HistorySubsystem(
         log.listen(moves::happened);
         EventTimes times = new EventTimes();
         log.listen(times::happened);
+        AvailabilityHistory availability =
+                new AvailabilityHistory(
+                        context.node().name(), context.wall(), () -> instanceNames(cluster));
+        log.listen(availability::happened);
         DecisionRecorder recorder =
                 new DecisionRecorder(context.data().resolve("decisions"), context.wall());
         context.resources().add(recorder);
         return new HistorySubsystem(
-                events, changes, moves, times, recorder, new SplitRepository(context.data()));
+                events,
+                changes,
+                moves,
+                times,
+                availability,
+                recorder,
+                new SplitRepository(context.data()));
     }
 
     /** Loads past moves and event times from the event log in the background. */
     void load(Executor workers) {
         workers.execute(() -> moves.recall(events));
         workers.execute(() -> times.recall(events));
+    }
+
+    /** Starts to save the availability history and to exchange it with the other nodes. */
+    void keepAvailability(NodeContext context, NodeAccess node) {
+        HistoryTask task =
+                new HistoryTask(
+                        availability,
+                        context.data().resolve("availability.jsonl"),
+                        node.server(),
+                        node.client(),
+                        node::view,
+                        () -> presentPeers(node));
+        context.resources().add(task);
+        task.start();
+    }
+
+    private static Map<NodeName, Boolean> presentPeers(NodeAccess node) {
+        Map<NodeName, Boolean> peers = new TreeMap<>(node.others());
+        peers.keySet().removeIf(node::isRemoved);
+        return peers;
+    }
+
+    private static Set<String> instanceNames(ClusterSubsystem cluster) {
+        return cluster.configurations().groups().stream()
+                .flatMap(group -> group.instances().stream())
+                .map(instance -> instance.name().value())
+                .collect(Collectors.toSet());
     }
 }

@@ -47,6 +47,7 @@ record NodeApiFactory(
                 status.explanations(),
                 events,
                 history.moves(),
+                history.availability(),
                 groups,
                 new Departures(
                         peering::node, configurations, views, groups, peering.removals(), events),
@@ -80,6 +81,7 @@ record NodeApiFactory(
                 splits.data(),
                 cluster.configurations(),
                 history.events(),
+                history.availability(),
                 recovery.recoveries(),
                 status.views(),
                 context.wall(),

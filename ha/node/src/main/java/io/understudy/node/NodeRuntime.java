@@ -64,6 +64,7 @@ public final class NodeRuntime implements AutoCloseable {
                             CastingSubsystem.start(
                                     node, context, cluster, recoveries, history.events()));
             access = apis.createModuleApi(host.served());
+            history.keepAvailability(context, access);
 
             cluster.start();
             // NODE_STARTED must precede the events of the recovery loops.

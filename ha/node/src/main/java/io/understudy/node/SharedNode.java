@@ -19,6 +19,7 @@ import io.understudy.node.access.ColdData;
 import io.understudy.node.access.LastCopy;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
+import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.database.CopyKeeper;
 import io.understudy.node.database.DatabaseEngine;
@@ -47,6 +48,7 @@ record SharedNode(
         LoserData loserData,
         Configurations configurations,
         Happenings happenings,
+        AvailabilityHistory availability,
         Recoveries recoveries,
         ClusterViews views,
         Clock wall,
@@ -230,5 +232,11 @@ record SharedNode(
             String code,
             Map<String, String> details) {
         happenings.append(instance, code, severity, details);
+    }
+
+    @Override
+    public void backupVerified(
+            Optional<InstanceName> instance, String backup, Optional<String> problem) {
+        availability.verified(instance, backup, problem);
     }
 }

@@ -69,6 +69,7 @@ record StatusSubsystem(
                         host.guard()::guarded,
                         outages,
                         outageEvents,
+                        history.availability(),
                         nanos);
         peering.events().listen(metrics::happened);
         executors.every(Measurements.LOOK_EVERY, metrics::look);

@@ -32,6 +32,7 @@ import io.understudy.core.view.OperationView;
 import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.SetAsideView;
 import io.understudy.core.view.WitnessView;
+import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.face.Actions;
 import io.understudy.node.face.ApplyView;
 import io.understudy.node.face.ConfigurationView;
@@ -568,6 +569,16 @@ public final class RememberingNode
 
     public final FakeSplits splits = new FakeSplits();
 
+    /** The time of {@link #availability}; null for the real one. */
+    public volatile Instant historyTime;
+
+    /** The real history, of the node alpha. */
+    public final AvailabilityHistory availability =
+            new AvailabilityHistory(
+                    NodeName.of("alpha"),
+                    () -> historyTime == null ? Instant.now() : historyTime,
+                    Set::of);
+
     /** Returns the node of which this is every part. */
     public Node node() {
         return new Node(
@@ -577,6 +588,7 @@ public final class RememberingNode
                 this,
                 this,
                 this,
+                availability,
                 this,
                 this,
                 this,

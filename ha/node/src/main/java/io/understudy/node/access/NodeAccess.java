@@ -134,6 +134,14 @@ public interface NodeAccess {
             String code,
             Map<String, String> details);
 
+    /**
+     * Records a backup verification for the availability report.
+     *
+     * @param instance empty for a cluster backup
+     * @param problem empty if it passed
+     */
+    void backupVerified(Optional<InstanceName> instance, String backup, Optional<String> problem);
+
     /** Returns the wall clock, for people. */
     Clock wall();
 

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  * @param reasons why things are as they are
  * @param events what happened
  * @param moves those that are over
+ * @param availability the history of uptime and replication lag
  * @param groups the configuration
  * @param membership who belongs to the cluster
  * @param witnesses adding and removing the witness
@@ -33,6 +34,7 @@ public record Node(
         Reasons reasons,
         Events events,
         PastMoves moves,
+        Availability availability,
         Groups groups,
         Membership membership,
         Witnesses witnesses,

@@ -12,6 +12,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.DirectoryView;
 import io.understudy.core.view.EventView;
+import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.history.Moves;
 import java.time.Duration;
@@ -40,6 +41,7 @@ public final class Measurements {
     private final LongSupplier nanos;
     private final OutageWatch outages;
     private final OutageEvents told;
+    private final AvailabilityHistory availability;
     private final Map<List<String>, Long> events = new TreeMap<>(Measurements::compare);
 
     public Measurements(
@@ -51,9 +53,11 @@ public final class Measurements {
             BooleanSupplier guarded,
             OutageWatch outages,
             OutageEvents told,
+            AvailabilityHistory availability,
             LongSupplier nanos) {
         this.outages = outages;
         this.told = told;
+        this.availability = availability;
         this.node = node;
         this.views = views;
         this.configurations = configurations;
@@ -91,6 +95,14 @@ public final class Measurements {
                         active,
                         () -> views.epoch(instance),
                         () -> views.obstacles(instance));
+                if (active.isPresent()) {
+                    availability.served(instance.name(), active.get());
+                } else {
+                    availability.unserved(
+                            instance.name(),
+                            OutageEvents.cause(views.obstacles(instance)),
+                            Duration.ofNanos(now - heard.orElse(now)));
+                }
             }
         }
     }

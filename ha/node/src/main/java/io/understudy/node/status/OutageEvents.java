@@ -143,14 +143,8 @@ public final class OutageEvents {
             LongSupplier epoch,
             Supplier<Set<Obstacle>> obstacles) {
         if (active.isEmpty()) {
-            String now =
-                    CAUSES.stream()
-                            .filter(obstacles.get()::contains)
-                            .findFirst()
-                            .map(Obstacle::name)
-                            .orElse(FAILED);
             causes.computeIfAbsent(instance.value(), i -> new HashMap<>())
-                    .merge(now, 1, Integer::sum);
+                    .merge(cause(obstacles.get()), 1, Integer::sum);
             return;
         }
         Map<String, Integer> seen = causes.remove(instance.value());
@@ -164,6 +158,15 @@ public final class OutageEvents {
         String cause = longest(seen);
         boolean unseen = cause.equals(OFF) && !last.isFollowedBy(tenure);
         listener.outage(instance, last.at(), now, Optional.of(cause).filter(c -> !unseen));
+    }
+
+    /** Returns the cause of an outage in which these obstacles keep this node from serving. */
+    static String cause(Set<Obstacle> obstacles) {
+        return CAUSES.stream()
+                .filter(obstacles::contains)
+                .findFirst()
+                .map(Obstacle::name)
+                .orElse(FAILED);
     }
 
     private static String longest(Map<String, Integer> seen) {

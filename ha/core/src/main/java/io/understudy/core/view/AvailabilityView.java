@@ -1,0 +1,91 @@
+package io.understudy.core.view;
+
+import java.util.List;
+
+/**
+ * The availability in a period: the body of {@code GET /api/v1/availability}. Times are ISO 8601.
+ *
+ * @param to the end of the period, or the present if that is earlier
+ * @param zone the time zone of the days
+ * @param total summed over all instances, like each of the {@code days}
+ * @param outages newest first; {@code outageCount} includes those beyond the limit
+ * @param verifications newest first; {@code verificationCount} includes those beyond the limit
+ * @param missingNodes the nodes whose latest records have not arrived
+ */
+public record AvailabilityView(
+        String from,
+        String to,
+        String zone,
+        Uptime total,
+        List<InstanceUptime> instances,
+        List<DailyUptime> days,
+        List<OutagePeriod> outages,
+        int outageCount,
+        List<BackupVerification> verifications,
+        int verificationCount,
+        List<String> missingNodes) {
+
+    /**
+     * How a period divides.
+     *
+     * @param percent of the recorded time, rounded down to three decimals; null without records
+     * @param unknownMillis the time without records
+     */
+    public record Uptime(Double percent, long upMillis, long downMillis, long unknownMillis) {
+
+        /** Calculates the percentage. */
+        public static Uptime of(long up, long down, long unknown) {
+            Double percent = null;
+            if (up + down > 0) {
+                percent = Math.floorDiv(up * 100_000, up + down) / 1000.0;
+            }
+            return new Uptime(percent, up, down, unknown);
+        }
+
+        /** Returns the sum of two. */
+        public Uptime plus(Uptime other) {
+            return of(
+                    upMillis + other.upMillis,
+                    downMillis + other.downMillis,
+                    unknownMillis + other.unknownMillis);
+        }
+    }
+
+    /** One instance in the whole period. */
+    public record InstanceUptime(String instance, Uptime uptime, int outages) {}
+
+    /** All instances on one day. */
+    public record DailyUptime(String date, Uptime uptime) {}
+
+    /**
+     * A time in which no node served an instance, cut to the period of the report.
+     *
+     * @param to null while it lasts
+     * @param cause as in the event OUTAGE
+     * @param move the {@link io.understudy.core.move.MoveKind} that ended it, or null
+     * @param reason the {@link io.understudy.core.ledger.Reason} of that move, or null
+     */
+    public record OutagePeriod(
+            String instance,
+            String from,
+            String to,
+            long millis,
+            String cause,
+            String move,
+            String reason) {}
+
+    /**
+     * A restore or restore drill of a database backup, or a check of a cluster backup.
+     *
+     * @param instance null for a cluster backup
+     * @param backup the database and set, or the archive
+     * @param problem null if it passed
+     */
+    public record BackupVerification(
+            String time,
+            String node,
+            String instance,
+            String backup,
+            boolean passed,
+            String problem) {}
+}

@@ -1,0 +1,208 @@
+package io.understudy.node.availability;
+
+import io.understudy.core.instance.InstanceName;
+import io.understudy.core.move.Move;
+import io.understudy.core.node.NodeName;
+import io.understudy.core.view.AvailabilityView;
+import io.understudy.core.view.ClusterView;
+import io.understudy.core.view.EventView;
+import io.understudy.core.view.LagSample;
+import io.understudy.node.availability.HistoryEntry.Kind;
+import io.understudy.node.face.Availability;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.OffsetDateTime;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/**
+ * This node's copy of the availability history. It is separate from the event log, which other
+ * events may fill. Any thread; no method waits for a disk or a peer.
+ */
+public final class AvailabilityHistory implements Availability {
+
+    private static final System.Logger LOG = System.getLogger(AvailabilityHistory.class.getName());
+    private static final int MAX_ENTRIES = 50_000;
+    private static final int MAX_VERIFICATIONS = 20_000;
+    private static final int MAX_TEXT = 200;
+    private static final long MINUTE = Duration.ofMinutes(1).toMillis();
+    private static final int LAG_MINUTES = 60;
+
+    private final NodeName self;
+    private final InstantSource wall;
+    private final Supplier<Set<String>> instances;
+    private final UptimeObserver observer;
+    private final HistoryStore store = new HistoryStore(MAX_ENTRIES, MAX_VERIFICATIONS);
+
+    /** Reports take turns, which bounds their memory and processor time. */
+    private final Object reporting = new Object();
+
+    private volatile List<String> missingNodes = List.of();
+
+    /**
+     * @param instances the names of the configured instances
+     */
+    public AvailabilityHistory(NodeName self, InstantSource wall, Supplier<Set<String>> instances) {
+        this.self = self;
+        this.wall = wall;
+        this.instances = instances;
+        observer = new UptimeObserver(self.value(), wall.millis());
+    }
+
+    /**
+     * Notes who serves an instance; to be called several times a second, like {@link #unserved}.
+     */
+    public void served(InstanceName instance, NodeName active) {
+        Kind kind = active.equals(self) ? Kind.SERVED_HERE : Kind.SERVED_ELSEWHERE;
+        observer.observe(instance.value(), kind, "", wall.millis(), 0);
+    }
+
+    /**
+     * Notes that no node serves an instance.
+     *
+     * @param silence for how long the node that served last has been silent; zero if it is not
+     */
+    public void unserved(InstanceName instance, String cause, Duration silence) {
+        observer.observe(instance.value(), Kind.UNSERVED, cause, wall.millis(), silence.toMillis());
+    }
+
+    /** Keeps the events that explain an outage. */
+    public void happened(EventView event) {
+        if (event.instance() == null || event.details() == null) {
+            return;
+        }
+        try {
+            if ("OUTAGE".equals(event.code())) {
+                addOutage(event);
+            } else if ("MOVED".equals(event.code())) {
+                Move.of(event.instance(), event.details()).ifPresent(move -> addMove(event, move));
+            }
+        } catch (DateTimeParseException e) {
+            LOG.log(System.Logger.Level.DEBUG, "event " + event.number() + " has no valid time", e);
+        }
+    }
+
+    private void addOutage(EventView event) {
+        Map<String, String> details = event.details();
+        // The event's own time has the milliseconds that its detail "to" does not.
+        long from = millis(details.getOrDefault("from", ""));
+        String cause = details.getOrDefault("cause", "FAILED");
+        store.add(
+                HistoryEntry.span(
+                        Kind.OUTAGE,
+                        event.instance(),
+                        event.node(),
+                        from,
+                        millis(event.time()),
+                        cause));
+    }
+
+    private void addMove(EventView event, Move move) {
+        long to = millis(event.time());
+        store.add(
+                new HistoryEntry(
+                        Kind.MOVE,
+                        event.instance(),
+                        event.node(),
+                        to - move.total(),
+                        to,
+                        move.kind().name(),
+                        move.reason().name(),
+                        0));
+    }
+
+    private static long millis(String time) {
+        return OffsetDateTime.parse(time).toInstant().toEpochMilli();
+    }
+
+    /**
+     * Records that this node has verified a backup.
+     *
+     * @param instance empty for a cluster backup
+     * @param problem empty if it passed
+     */
+    public void verified(Optional<InstanceName> instance, String backup, Optional<String> problem) {
+        long now = wall.millis();
+        store.add(
+                new HistoryEntry(
+                        Kind.VERIFICATION,
+                        instance.map(InstanceName::value).orElse(""),
+                        self.value(),
+                        now,
+                        now,
+                        cut(backup),
+                        problem.map(text -> text.isEmpty() ? "-" : cut(text)).orElse(""),
+                        0));
+    }
+
+    private static String cut(String text) {
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...";
+    }
+
+    /** Records the highest replication lag, and drops samples that are no longer shown. */
+    public void sampleLag(ClusterView view) {
+        long minute = currentMinute();
+        view.groups().stream()
+                .flatMap(group -> group.instances().stream())
+                .flatMap(instance -> instance.databases().stream())
+                .map(ClusterView.Database::lagBytes)
+                .filter(Objects::nonNull)
+                .max(Long::compare)
+                .map(bytes -> new HistoryEntry(Kind.LAG, "", "", minute, minute, "", "", bytes))
+                .ifPresent(store::add);
+        store.removeAll(
+                store.select(
+                        e ->
+                                e.kind() == Kind.LAG
+                                        && Math.abs(minute - e.from()) > LAG_MINUTES * MINUTE));
+    }
+
+    private long currentMinute() {
+        return wall.millis() / MINUTE * MINUTE;
+    }
+
+    @Override
+    public List<LagSample> replicationLag() {
+        Map<Long, Long> bytes = new HashMap<>();
+        store.select(e -> e.kind() == Kind.LAG).forEach(e -> bytes.put(e.from(), e.value()));
+        long last = currentMinute();
+        return LongStream.rangeClosed(1 - LAG_MINUTES, 0)
+                .map(offset -> last + offset * MINUTE)
+                .mapToObj(at -> new LagSample(Instant.ofEpochMilli(at).toString(), bytes.get(at)))
+                .toList();
+    }
+
+    @Override
+    public AvailabilityView report(Optional<YearMonth> month, ZoneId zone, int limit) {
+        synchronized (reporting) {
+            Instant now = collect();
+            return new ReportCalculator(month, zone, now)
+                    .report(store.select(entry -> true), instances.get(), missingNodes, limit);
+        }
+    }
+
+    /** Moves the observations into the store, and returns the moment up to which they reach. */
+    Instant collect() {
+        Instant now = wall.instant();
+        observer.drain(now.toEpochMilli()).forEach(store::add);
+        return now;
+    }
+
+    HistoryStore store() {
+        return store;
+    }
+
+    void setMissingNodes(List<String> nodes) {
+        missingNodes = List.copyOf(nodes);
+    }
+}

@@ -1,0 +1,138 @@
+package io.understudy.node.availability;
+
+import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerServer;
+import io.understudy.core.node.NodeName;
+import io.understudy.core.view.ClusterView;
+import io.understudy.host.thread.CommonBeat;
+import io.understudy.host.thread.Pools;
+import io.understudy.node.availability.HistoryReplicator.Cursor;
+import io.understudy.node.availability.HistoryReplicator.Page;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Samples, replicates and saves the history. It has a thread of its own, so a disk or peer that
+ * hangs delays nothing else.
+ */
+public final class HistoryTask implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(HistoryTask.class.getName());
+    private static final String PATH = "/availability/history";
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The view of many instances is expensive, so it is taken in every third round. */
+    private static final int ROUNDS_PER_VIEW = 3;
+
+    private final AvailabilityHistory history;
+    private final Path path;
+    private final HistoryFile file;
+    private final HistoryReplicator replicator;
+    private final PeerClient client;
+    private final Supplier<ClusterView> view;
+    private final Supplier<Map<NodeName, Boolean>> peers;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-history"));
+    private long rounds;
+    private boolean failing;
+
+    /**
+     * @param peers the other nodes, and whether each is online
+     */
+    public HistoryTask(
+            AvailabilityHistory history,
+            Path path,
+            PeerServer server,
+            PeerClient client,
+            Supplier<ClusterView> view,
+            Supplier<Map<NodeName, Boolean>> peers) {
+        this.history = history;
+        this.path = path;
+        this.client = client;
+        this.view = view;
+        this.peers = peers;
+        file = new HistoryFile(path, history.store());
+        replicator = new HistoryReplicator(history.store());
+        server.handle(PATH, request -> replicator.pageAfter(request.as(Cursor.class)));
+    }
+
+    /** Loads the file in the background, and starts the rounds. */
+    public void start() {
+        thread.execute(this::save);
+        CommonBeat.every(thread, INTERVAL, this::round);
+    }
+
+    private void round() {
+        try {
+            replicate();
+            if (rounds++ % ROUNDS_PER_VIEW == 0) {
+                history.sampleLag(view.get());
+            }
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.WARNING, "The availability history was not updated", e);
+        }
+        save();
+    }
+
+    private void replicate() {
+        List<String> missing = new ArrayList<>();
+        peers.get()
+                .forEach(
+                        (peer, online) -> {
+                            if (!online || !replicator.pull(peer.value(), at -> call(peer, at))) {
+                                missing.add(peer.value());
+                            }
+                        });
+        history.setMissingNodes(missing);
+    }
+
+    private Optional<Page> call(NodeName peer, Cursor cursor) {
+        return PeerClient.answered(
+                peer, client.call(peer, PATH, cursor, Page.class, CALL_TIMEOUT), CALL_TIMEOUT);
+    }
+
+    private void save() {
+        history.collect();
+        try {
+            file.save();
+            failing = false;
+        } catch (IOException e) {
+            if (!failing) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Cannot save the availability history to {0} ({1}). Check the free space"
+                                + " and the permissions; saving is retried.",
+                        path,
+                        e);
+            }
+            failing = true;
+        }
+    }
+
+    /** Saves once more; waits a second at most. */
+    @Override
+    public void close() {
+        if (thread.isShutdown()) {
+            return;
+        }
+        thread.execute(this::save);
+        thread.shutdown();
+        try {
+            thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,2 @@
+/** Records when instances were served, shares that between the nodes, and reports on it. */
+package io.understudy.node.availability;

@@ -1,0 +1,23 @@
+package io.understudy.node.face;
+
+import io.understudy.core.view.AvailabilityView;
+import io.understudy.core.view.LagSample;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** The history of availability and replication lag. Answers from memory. */
+public interface Availability {
+
+    /**
+     * Returns the report of a period.
+     *
+     * @param month empty for today and the 29 days before it
+     * @param limit how many outages and how many verifications to list at most
+     */
+    AvailabilityView report(Optional<YearMonth> month, ZoneId zone, int limit);
+
+    /** Returns the replication lag of the last 60 minutes, oldest first. */
+    List<LagSample> replicationLag();
+}
