@@ -1,9 +1,9 @@
 // The availability report of one month, for the screen, for printing and as CSV.
 
 import { h, morph } from "../page/dom.js";
+import { save } from "../page/form.js";
 import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { ask } from "../page/node.js";
-import { download } from "../page/request.js";
 import { heard, number, t } from "../page/text.js";
 import { createChart } from "./chart.js";
 import { dateAndTime, formatTime, hint, state, table } from "./format.js";
@@ -100,7 +100,7 @@ async function read() {
 const load = () => readUntilAnswered({ model, read, draw });
 
 async function exportCsv() {
-  model.problem = await download(reportPath({ month: model.month }), "text/csv", `understudy-availability-${model.month}.csv`).then(() => null, refused);
+  model.problem = await save(reportPath({ month: model.month }), `understudy-availability-${model.month}.csv`).then(() => null, refused);
   draw();
 }
 

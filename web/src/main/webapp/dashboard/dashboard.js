@@ -48,6 +48,7 @@ const SOURCES = [
   { name: "backup", seconds: 30, read: () => get("cluster-backup") },
   { name: "copies", seconds: 30, after: "cluster", read: readCopies },
   { name: "certificates", seconds: 120, read: () => get("certificates") },
+  { name: "services", seconds: 120, read: () => get("services") },
   { name: "licences", seconds: 120, needs: "licences.read", part: "licences", read: () => get("dashboard/licences") },
   { name: "pairLicences", seconds: 120, needs: "licences.server", part: "licences", read: () => get("licences/pair") },
   { name: "events", seconds: 5, read: () => get("events?limit=6") },
@@ -101,7 +102,7 @@ function createPanel(panel) {
  * @param {HTMLElement} container
  */
 export function mountDashboard(container) {
-  document.head.append(h("link", { rel: "stylesheet", href: new URL("dashboard.css", import.meta.url).href }));
+  document.head.append(h("link", { rel: "stylesheet", href: new URL("./dashboard.css", import.meta.url).href }));
   const panels = PANELS.map(createPanel);
   container.replaceChildren(h("div", { class: "dash-grid" }, panels.map((panel) => panel.element)));
   let model = newModel();

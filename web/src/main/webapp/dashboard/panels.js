@@ -21,6 +21,7 @@ import { dayTable, downtimeChart, outageTable, summary } from "./uptime.js";
  * @property {import("../backup/status.js").Status} [backup]
  * @property {Copies[]} [copies]
  * @property {{ node: string, until: string | null, daysLeft: number | null }[]} [certificates]
+ * @property {{ name: string, enabled: boolean, certificateExpires: string | null }[]} [services]
  * @property {{ name: string, product: string, account: string, ends: string, daysLeft: number }[]} [licences]
  * @property {{ activations: { node: string, product: string, ends: string | null }[] }} [pairLicences]
  * @property {{ number: number, time: string }[]} [events]
@@ -106,12 +107,16 @@ function backups({ backup, copies = [] }) {
 }
 
 /** @param {Data} data */
-function expiry({ certificates, licences, pairLicences }) {
+function expiry({ certificates, services, licences, pairLicences }) {
   /** @param {string} date */
   const lastDay = (date) => formatTime(date, { dateStyle: "medium", timeZone: "UTC" });
   const rows = [
     ...(certificates ?? []).flatMap(({ node, until, daysLeft }) => until === null || daysLeft === null ? []
       : [{ name: t("dashboard.certificate", { node }), date: formatTime(until, { dateStyle: "medium" }), daysLeft }]),
+    ...(services ?? []).flatMap(({ name, enabled, certificateExpires: until }) => !enabled || !until ? [] : [{
+      name: t("dashboard.service-certificate", { service: name }), date: formatTime(until, { dateStyle: "medium" }),
+      daysLeft: Math.floor((Date.parse(until) - Date.now()) / DAY_MILLIS),
+    }]),
     ...(licences ?? []).map((one) => ({ name: t("dashboard.licence", { product: one.product, holder: `${one.account}, ${one.name}` }), date: lastDay(one.ends), daysLeft: one.daysLeft })),
     ...(pairLicences?.activations ?? []).flatMap(({ node, product, ends }) => !ends ? []
       : [{ name: t("dashboard.licence", { product, holder: node }), date: lastDay(ends), daysLeft: Math.ceil((Date.parse(ends) - Date.now()) / DAY_MILLIS) }])
@@ -143,6 +148,6 @@ export const PANELS = [
   { name: "replication", sources: ["lag"], content: replication },
   { name: "logins", sources: ["logins"], page: "aaa/logins.html", content: logins },
   { name: "backups", sources: ["backup", "copies"], page: "cluster-backup.html", content: backups },
-  { name: "expiry", sources: ["certificates", "licences", "pairLicences"], page: "certificates.html", content: expiry },
+  { name: "expiry", sources: ["certificates", "services", "licences", "pairLicences"], page: "certificates.html", content: expiry },
   { name: "events", sources: ["events"], page: "events.html", content: recentEvents },
 ];

@@ -874,6 +874,43 @@ paths:
                 type: "string"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/availability:
+    get:
+      tags:
+      - "availability"
+      operationId: "availabilityReport"
+      summary: "Get uptime, outages and backup verifications of a period"
+      description: "Time without records is unknown, and counts as neither up nor down. With `Accept: text/csv`: Export the report with all its entries; the export is audited."
+      x-permission: "cluster.read"
+      parameters:
+      - name: "month"
+        in: "query"
+        description: "Such as 2026-01; default: the last 30 days"
+        schema:
+          type: "string"
+      - name: "zone"
+        in: "query"
+        description: "The time zone of the days, such as Asia/Tokyo; default: UTC"
+        schema:
+          type: "string"
+      - name: "limit"
+        in: "query"
+        description: "Outages and verifications to list, 0 to 1000; default: 1000"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AvailabilityView"
+            text/csv:
+              schema:
+                type: "string"
+                format: "binary"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/certificates:
     get:
       tags:
@@ -1341,6 +1378,59 @@ paths:
                 type: "array"
                 items:
                   $ref: "#/components/schemas/FormerConfiguration"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/dashboard/licences:
+    get:
+      tags:
+      - "dashboard"
+      operationId: "expiringLicenceList"
+      summary: "List the caller's entitlements that expire within 60 days"
+      description: "At most 20, the earliest first, including those of the past 7 days."
+      x-permission: "licences.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/ExpiringLicence"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/dashboard/logins:
+    get:
+      tags:
+      - "dashboard"
+      operationId: "loginActivityGet"
+      summary: "Get the logins per minute and the reject reasons of the last hour"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LoginActivity"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/dashboard/replication-lag:
+    get:
+      tags:
+      - "dashboard"
+      operationId: "replicationLagList"
+      summary: "List the highest database replication lag of each of the last 60 minutes"
+      x-permission: "cluster.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/LagSample"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/devices:
@@ -5997,6 +6087,171 @@ components:
       required:
       - "number"
       - "times"
+    AvailabilityBackupVerification:
+      type: "object"
+      properties:
+        time:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
+        instance:
+          type:
+          - "string"
+          - "null"
+        backup:
+          type:
+          - "string"
+          - "null"
+        passed:
+          type: "boolean"
+        problem:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "passed"
+    AvailabilityDailyUptime:
+      type: "object"
+      properties:
+        date:
+          type:
+          - "string"
+          - "null"
+        uptime:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AvailabilityUptime"
+    AvailabilityInstanceUptime:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        uptime:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AvailabilityUptime"
+        outages:
+          type: "integer"
+          format: "int32"
+      required:
+      - "outages"
+    AvailabilityOutagePeriod:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        from:
+          type:
+          - "string"
+          - "null"
+        to:
+          type:
+          - "string"
+          - "null"
+        millis:
+          type: "integer"
+          format: "int64"
+        cause:
+          type:
+          - "string"
+          - "null"
+        move:
+          type:
+          - "string"
+          - "null"
+        reason:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "millis"
+    AvailabilityUptime:
+      type: "object"
+      properties:
+        percent:
+          type:
+          - "number"
+          - "null"
+          format: "double"
+        upMillis:
+          type: "integer"
+          format: "int64"
+        downMillis:
+          type: "integer"
+          format: "int64"
+        unknownMillis:
+          type: "integer"
+          format: "int64"
+      required:
+      - "upMillis"
+      - "downMillis"
+      - "unknownMillis"
+    AvailabilityView:
+      type: "object"
+      properties:
+        from:
+          type:
+          - "string"
+          - "null"
+        to:
+          type:
+          - "string"
+          - "null"
+        zone:
+          type:
+          - "string"
+          - "null"
+        total:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AvailabilityUptime"
+        instances:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityInstanceUptime"
+        days:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityDailyUptime"
+        outages:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityOutagePeriod"
+        outageCount:
+          type: "integer"
+          format: "int32"
+        verifications:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityBackupVerification"
+        verificationCount:
+          type: "integer"
+          format: "int32"
+        missingNodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+      required:
+      - "outageCount"
+      - "verificationCount"
     BackupRequest:
       type: "object"
       properties:
@@ -8177,6 +8432,30 @@ components:
           - "null"
       required:
       - "number"
+    ExpiringLicence:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        product:
+          type:
+          - "string"
+          - "null"
+        account:
+          type:
+          - "string"
+          - "null"
+        ends:
+          type:
+          - "string"
+          - "null"
+        daysLeft:
+          type: "integer"
+          format: "int64"
+      required:
+      - "daysLeft"
     ExplanationNodePart:
       type: "object"
       properties:
@@ -8995,6 +9274,18 @@ components:
           type: "boolean"
       required:
       - "returnsByItself"
+    LagSample:
+      type: "object"
+      properties:
+        time:
+          type:
+          - "string"
+          - "null"
+        bytes:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
     LicenceAccount:
       type: "object"
       properties:
@@ -9278,6 +9569,37 @@ components:
       required:
       - "id"
       - "accounts"
+    LoginActivity:
+      type: "object"
+      properties:
+        minutes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/LoginActivityLoginMinute"
+        rejections:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/LoginFiguresRefusals"
+    LoginActivityLoginMinute:
+      type: "object"
+      properties:
+        time:
+          type:
+          - "string"
+          - "null"
+        accepted:
+          type: "integer"
+          format: "int64"
+        rejected:
+          type: "integer"
+          format: "int64"
+      required:
+      - "accepted"
+      - "rejected"
     LoginEntries:
       type: "object"
       properties:

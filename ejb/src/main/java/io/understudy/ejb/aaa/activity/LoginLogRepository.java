@@ -18,6 +18,9 @@ public class LoginLogRepository {
     private static final String ACCEPTED = "(reply IS NOT DISTINCT FROM 'Access-Accept')";
     private static final String LAST_DAY =
             "FROM radpostauth WHERE authdate > now() - interval '24 hours'";
+    private static final String FIRST_MINUTE =
+            "date_trunc('minute', now()) - interval '59 minutes'";
+    private static final String LAST_HOUR = "FROM radpostauth WHERE authdate >= " + FIRST_MINUTE;
     private static final String ENTRIES =
             """
             SELECT id, authdate, reply, username, method, callingstationid, nasname,
@@ -57,9 +60,30 @@ public class LoginLogRepository {
                 number("SELECT count(*) FROM nas"),
                 nodes.stream().mapToLong(LoginStatistics.Answered::accepted).sum(),
                 nodes.stream().mapToLong(LoginStatistics.Answered::refused).sum(),
-                topRejections(),
+                topRejections(LAST_DAY),
                 nodes,
                 number("SELECT pg_is_in_recovery()::integer") == 1);
+    }
+
+    /** Counts the logins of each of the last 60 minutes. */
+    public LoginActivity activity() throws ServiceException {
+        List<LoginActivity.LoginMinute> minutes =
+                ReportQuery.of("SELECT slot, coalesce(accepted, 0), coalesce(rejected, 0)")
+                        .append(
+                                "FROM generate_series("
+                                        + FIRST_MINUTE
+                                        + ", now(), interval '1 minute') slot")
+                        .append("LEFT JOIN (SELECT date_trunc('minute', authdate) AS slot,")
+                        .append("count(*) FILTER (WHERE " + ACCEPTED + ") AS accepted,")
+                        .append("count(*) FILTER (WHERE NOT " + ACCEPTED + ") AS rejected")
+                        .append(LAST_HOUR + " GROUP BY 1) counts USING (slot) ORDER BY slot")
+                        .list(entityManager, LoginLogRepository::minute);
+        return new LoginActivity(minutes, topRejections(LAST_HOUR));
+    }
+
+    private static LoginActivity.LoginMinute minute(ResultSet row) throws SQLException {
+        return new LoginActivity.LoginMinute(
+                row.getTimestamp(1).toInstant().toString(), row.getLong(2), row.getLong(3));
     }
 
     private List<LoginStatistics.Answered> countByNode() throws ServiceException {
@@ -74,8 +98,8 @@ public class LoginLogRepository {
                                         row.getString(1), row.getLong(2), row.getLong(3)));
     }
 
-    private List<LoginStatistics.Refusals> topRejections() throws ServiceException {
-        return ReportQuery.of("SELECT reason, count(*), count(DISTINCT username) " + LAST_DAY)
+    private List<LoginStatistics.Refusals> topRejections(String period) throws ServiceException {
+        return ReportQuery.of("SELECT reason, count(*), count(DISTINCT username) " + period)
                 .append("AND reply = 'Access-Reject' GROUP BY 1 ORDER BY 2 DESC LIMIT 8")
                 .list(
                         entityManager,

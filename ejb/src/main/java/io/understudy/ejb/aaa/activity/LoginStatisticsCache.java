@@ -12,26 +12,46 @@ public class LoginStatisticsCache {
 
     private static final Duration MAX_AGE = Duration.ofSeconds(20);
 
-    private final AtomicBoolean refreshing = new AtomicBoolean();
-    private volatile Snapshot snapshot;
+    private final Cached<LoginStatistics> statistics = new Cached<>();
+    private final Cached<LoginActivity> activity = new Cached<>();
 
     @Inject private LoginLogRepository log;
 
-    private record Snapshot(LoginStatistics statistics, long nanoTime) {}
-
-    /** Returns the statistics. While one caller refreshes them, others get the previous ones. */
+    /** Returns the statistics of the last day. */
     public LoginStatistics get() throws ServiceException {
-        Snapshot last = snapshot;
-        if (last != null
-                && (System.nanoTime() - last.nanoTime() < MAX_AGE.toNanos()
-                        || !refreshing.compareAndSet(false, true))) {
-            return last.statistics();
-        }
-        try {
-            snapshot = new Snapshot(log.statistics(), System.nanoTime());
-            return snapshot.statistics();
-        } finally {
-            refreshing.set(false);
+        return statistics.get(log::statistics);
+    }
+
+    /** Returns the logins of the last hour. */
+    public LoginActivity activity() throws ServiceException {
+        return activity.get(log::activity);
+    }
+
+    private interface Query<T> {
+        T run() throws ServiceException;
+    }
+
+    private record Snapshot<T>(T value, long nanoTime) {}
+
+    /** While one caller refreshes the value, others get the previous one. */
+    private static final class Cached<T> {
+
+        private final AtomicBoolean refreshing = new AtomicBoolean();
+        private volatile Snapshot<T> snapshot;
+
+        T get(Query<T> query) throws ServiceException {
+            Snapshot<T> last = snapshot;
+            if (last != null
+                    && (System.nanoTime() - last.nanoTime() < MAX_AGE.toNanos()
+                            || !refreshing.compareAndSet(false, true))) {
+                return last.value();
+            }
+            try {
+                snapshot = new Snapshot<>(query.run(), System.nanoTime());
+                return snapshot.value();
+            } finally {
+                refreshing.set(false);
+            }
         }
     }
 }

@@ -75,6 +75,12 @@ public class RadiusLoginService {
         return statistics.get();
     }
 
+    /** Returns the logins of the last hour, by minute. */
+    @ReadOnly
+    public LoginActivity activity() throws ServiceException {
+        return statistics.activity();
+    }
+
     /** Asks this node's daemon how it would answer a PAP login. This needs no database. */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public TrialOutcome test(@NotNull(message = "part-body-wrong") TrialLogin login)

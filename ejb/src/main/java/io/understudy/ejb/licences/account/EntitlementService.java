@@ -2,25 +2,41 @@ package io.understudy.ejb.licences.account;
 
 import io.understudy.ejb.licences.LicenceChange;
 import io.understudy.ejb.licences.LicenceErrors;
+import io.understudy.ejb.licences.LicenceRules;
 import io.understudy.ejb.licences.server.LicenceSettingRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
+import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.Versions;
 import io.understudy.licences.view.Entitlement;
 import io.understudy.part.control.ServiceException;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
+import java.time.LocalDate;
+import java.util.List;
 
 /** Creates, updates and withdraws entitlements. A site receives its own from the centre. */
 @Stateless
 @Manages(BuiltInService.LICENCES)
 public class EntitlementService {
 
+    private static final int EXPIRED_DAYS = 7;
+    private static final int NOTICE_DAYS = 60;
+    private static final int MAX_EXPIRING = 20;
+
+    @Inject private LicenceRules rules;
     @Inject private EntitlementRepository entitlements;
     @Inject private LicenceSettingRepository settings;
     @Inject private AccountAuthorizer authorizer;
     @Inject private AccountAssembler assembler;
+
+    /** Returns the caller's entitlements that expire soon or have just expired. */
+    @ReadOnly
+    public List<ExpiringLicence> expiring(AccountCaller caller) throws ServiceException {
+        return entitlements.findEnding(
+                caller, LocalDate.now(rules.clock()), EXPIRED_DAYS, NOTICE_DAYS, MAX_EXPIRING);
+    }
 
     /** Creates an entitlement, or replaces the account's entitlement of the same name. */
     public LicenceChange<AccountSnapshot> save(

@@ -1,0 +1,2 @@
+/** The routes of the dashboard and the availability report. */
+package io.understudy.web.dashboard;
