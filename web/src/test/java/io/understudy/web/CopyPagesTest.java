@@ -161,7 +161,7 @@ class CopyPagesTest {
 
         enter("lease-margin", "2100ms");
         browser.until("document.querySelector('#lease-margin[aria-invalid]')");
-        assertTrue(text("#lease-margin-says").contains("At most 2s"));
+        assertTrue(text("#lease-margin-says").contains("Must be at most 2s"));
         assertTrue(
                 browser.value("document.querySelector('[data-what=apply]').disabled").asBoolean());
         enter("probe-limit", "5");
@@ -207,7 +207,7 @@ class CopyPagesTest {
         String down = Pair.instance("nms", null, "ALARM", "nobody-serves");
         server.node.groups = Pair.group(down.replaceFirst("\\{", "{\"copies\": true, "));
         visit("copies.html");
-        assertTrue(text(".banner.alarm").contains("Act now"));
+        assertTrue(text(".banner.alarm").contains("Critical"));
         browser.look("copies-down");
     }
 
@@ -260,7 +260,7 @@ class CopyPagesTest {
         browser.click("[data-do=BACKUP]");
         server.copies.told = CopySamples.copies("alpha", true);
         browser.until("document.querySelector('.parts progress')");
-        assertTrue(text(".parts").contains("last time"));
+        assertTrue(text(".parts").contains("last run"));
         browser.value("scrollTo(0, 0)");
         browser.look("copies-running");
         assertEquals(
@@ -273,7 +273,7 @@ class CopyPagesTest {
         server.copies.told = CopySamples.copies("beta", false);
         server.node.happens("2026-01-01T00:00:00Z", "alpha", "nms", "WARNING", "COPY_MISSED");
         visit("copies.html");
-        assertTrue(text("[data-key=troubles]").contains("did not begin on alpha"));
+        assertTrue(text("[data-key=troubles]").contains("did not start on time on alpha"));
         assertEquals(
                 0, browser.value("document.querySelectorAll('[data-do=BACKUP]').length").asInt());
         browser.click("[data-do=RESTORE]");

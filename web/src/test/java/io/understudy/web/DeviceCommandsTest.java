@@ -106,7 +106,7 @@ class DeviceCommandsTest {
         assertContains(
                 command.run("devices check"),
                 "floor-10 (127.0.0.1:",
-                "+ 10.77.0.2 (for logins)",
+                "+ 10.77.0.2 (authentication server)",
                 "Different: 2.");
         assertContains(
                 command.run(2, "", "devices push floor-1"),

@@ -26,7 +26,8 @@ class DevicePagesTest {
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
             browser.click("#both");
-            browser.until("document.body?.innerText.includes('22 of 24 devices do not know both')");
+            browser.until(
+                    "document.body?.innerText.includes('22 of 24 devices are not configured with both')");
             browser.look("both-servers");
             browser.click("#inventory");
             browser.click("[data-what=add]");
@@ -50,7 +51,7 @@ class DevicePagesTest {
                                     + " FROM understudy_device JOIN understudy_device_work"
                                     + " ON device = id WHERE job = 3"));
             devices.advanceJob();
-            browser.until("document.body?.innerText.includes('test login at both')");
+            browser.until("document.body?.innerText.includes('test authentication on both')");
             browser.look("push");
 
             browser.click("#inventory");

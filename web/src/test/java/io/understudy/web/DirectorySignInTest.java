@@ -202,7 +202,7 @@ class DirectorySignInTest {
         directory.close();
         HttpResponse<String> away = signIn("ann", SiteDirectory.PASSWORD);
         RestTest.problem(503, ErrorCode.DIRECTORY_SILENT, away);
-        assertTrue(away.body().contains("accounts of this cluster still sign in"), away.body());
+        assertTrue(away.body().contains("local accounts can still sign in"), away.body());
         // Which servers there are is for whoever sets them.
         assertFalse(away.body().contains("127.83.1.1"), away.body());
         HttpResponse<String> trial = server.post(SETTINGS + "/trial", "{\"name\":\"ann\"}");

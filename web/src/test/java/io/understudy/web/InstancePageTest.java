@@ -125,7 +125,7 @@ class InstancePageTest {
                                 "'[' + [...document.querySelectorAll('.matter')]"
                                         + ".map((one) => one.dataset.key).join(', ') + ']'")
                         .asText());
-        says(".matter .address", "nobody has 10.77.0.10");
+        says(".matter .address", "Unassigned: 10.77.0.10");
         browser.look("overview-trouble");
         browser.click(".row a");
         browser.until("location.search === '?name=nms-1'");
@@ -138,14 +138,14 @@ class InstancePageTest {
                 Pair.group(instance.replaceFirst("\\{", "{\"cold\": true, \"copies\": true,"));
         server.copies.told = CopySamples.copies("alpha", false);
         visit(NMS);
-        says("[data-key=SWITCHOVER]", "The services are down until a last copy");
-        says("[data-key=SWITCHOVER]", "Nothing is lost.");
+        says("[data-key=SWITCHOVER]", "Services are down until a final backup");
+        says("[data-key=SWITCHOVER]", "No data loss.");
         browser.click("[data-do=SWITCHOVER]");
-        says("#ask", "Without a last copy, the cold databases on beta are as of");
+        says("#ask", "Without a final backup, the cold standby databases on beta have the data of");
         browser.look("instance-last-copy");
         browser.click("#ask-loss");
         browser.click("#ask button[value=yes]");
-        says("[data-key^=operation]", "under way");
+        says("[data-key^=operation]", "in progress");
         assertEquals(true, server.node.commands.get(0).acceptLoss());
     }
 
@@ -189,7 +189,7 @@ class InstancePageTest {
         assertEquals(true, browser.value("document.querySelector('#ask').open").asBoolean());
         browser.click("#ask-off");
         browser.click("#ask button[value=yes]");
-        says("[data-key^=operation]", "under way");
+        says("[data-key^=operation]", "in progress");
         assertEquals(1, server.node.emergencies.size());
     }
 
@@ -229,7 +229,7 @@ class InstancePageTest {
         browser.value("document.querySelector('[data-key=set-aside]').scrollIntoView()");
         browser.look("instance-set-aside");
         browser.click("[data-drop]");
-        says("#ask", "lost for good");
+        says("#ask", "lost permanently");
         browser.click("#ask button[value=yes]");
         browser.until("!document.querySelector('[data-key=set-aside]')");
         assertEquals(List.of(), server.node.setAside);
@@ -249,9 +249,9 @@ class InstancePageTest {
         browser.until("window.saved === 'understudy-split-7.zip'");
         says(".notes", "The export is incomplete");
         browser.click("[data-split=drop]");
-        says("#ask", "lost for good");
+        says("#ask", "lost permanently");
         browser.click("#ask button[value=yes]");
-        says("#all", "There are no splits");
+        says("#all", "No split-brain data");
     }
 
     @Test
@@ -259,11 +259,11 @@ class InstancePageTest {
         server.node.moves.add(moved(MoveKind.SWITCHOVER, 6));
         server.node.happens("IN_SYNC");
         visit(NMS);
-        says(".banner h2", "alpha serves nms");
+        says(".banner h2", "nms is active on alpha");
         says(".pair .node.active", "alpha");
-        says(".pair .wire.to", "up to date");
-        says("[data-key=SWITCHOVER]", "Clients wait about 1.2 s. Nothing is lost.");
-        says("[data-key=actions] details", "Not possible now, and why: 2");
+        says(".pair .wire.to", "in sync");
+        says("[data-key=SWITCHOVER]", "Expected downtime: about 1.2 s. No data loss.");
+        says("[data-key=actions] details", "Unavailable actions: 2");
         says("#past", "Switchover: alpha to beta");
         says("#last", "All events of nms");
         browser.look("instance");
@@ -283,13 +283,13 @@ class InstancePageTest {
         browser.click("[data-do=SWITCHOVER]");
         browser.until("document.getElementById('ask').open");
         browser.press(Browser.Key.ENTER);
-        says(".steps .busy", "It is settled that beta takes over");
+        says(".steps .busy", "beta is selected to take over");
         server.node.groups = Pair.group(Pair.instance("nms", null, "BUSY", "moving"));
         says(".steps .busy", "alpha stops");
-        says(".steps .later", "last time 400 ms");
+        says(".steps .later", "previously 400 ms");
         browser.look("instance-moving");
         server.node.groups = Pair.group(Pair.instance("nms", "beta", "AWAY", "waits-for-fallback"));
-        says(".steps .busy", "Everything answers");
+        says(".steps .busy", "All health checks pass");
         says(".pair .address.right", "10.77.0.10");
         server.node.operationState = "DONE";
         server.node.moves.add(0, moved(MoveKind.SWITCHOVER, 7));
@@ -328,7 +328,7 @@ class InstancePageTest {
                         Pair.instance("nms", "alpha", "GOOD", "normal")
                                 .replace("\"epoch\": 7", "\"lastMove\": {\"epoch\": 8}"));
         server.node.operationState = "FAILED";
-        says("[data-key=steps] h2", "It did not come to serve there.");
+        says("[data-key=steps] h2", "Activation failed.");
         browser.look("instance-not-moved");
     }
 
@@ -342,7 +342,7 @@ class InstancePageTest {
         says(".tail h3", "Log of desk on alpha");
         browser.look("instance-log");
         browser.click("[data-do=STOP_SERVICE]");
-        says("#ask", "desk stays stopped until somebody starts it.");
+        says("#ask", "desk stays stopped until it is started manually.");
         browser.press(Browser.Key.ENTER);
         browser.until("!document.getElementById('ask').open");
         String running = Pair.instance("nms", "alpha", "WARN", "service-stopped");
@@ -375,8 +375,8 @@ class InstancePageTest {
         // Twelve minutes before the node's answer, in the time zone of who reads it.
         String since = "new Date('2025-12-31T23:48:00Z').toTimeString().slice(0, 8)";
         says(".banner .severity", browser.value(since).asText());
-        says(".pair .node.alarm", "desk fails");
-        says(".pair [data-key=beta]", "Gone for 3 min");
+        says(".pair .node.alarm", "desk is failing");
+        says(".pair [data-key=beta]", "Offline for 3 min");
         browser.look("instance-down");
     }
 

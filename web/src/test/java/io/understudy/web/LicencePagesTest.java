@@ -51,7 +51,7 @@ class LicencePagesTest {
             Browser browser = console.browser();
             browser.click("#accounts");
             shows(browser, "<b>研发部</b>");
-            shows(browser, "uses more; grace until");
+            shows(browser, "over limit; grace period until");
             browser.look("licence-accounts");
             browser.click("[data-what=add]");
             browser.type("Lab");
@@ -77,12 +77,12 @@ class LicencePagesTest {
             shows(browser, "Its clock is 8 h behind");
             browser.look("licence-registrations");
             browser.click("a[href='accounts.html?id=1']");
-            shows(browser, "No product is stopped for this");
+            shows(browser, "Products keep running. Add licences");
             browser.look("licence-account");
             browser.click("[data-what=entitle][data-id=order-1]");
             browser.value("document.getElementById('ask-count').value = 9");
             browser.press(Browser.Key.ENTER);
-            shows(browser, "covered");
+            shows(browser, "compliant");
             browser.click("[data-what=entitle][data-id=order-1]");
             licences.server.entitle(1, "order-1", 12);
             browser.press(Browser.Key.ENTER);
@@ -92,21 +92,21 @@ class LicencePagesTest {
             browser.press(Browser.Key.ESCAPE);
 
             browser.click("#pair");
-            shows(browser, "Nothing has to be asked for");
+            shows(browser, "No new licence is needed");
             browser.look("licence-pair");
             browser.click("[data-what=activate][data-id=beta]");
             chooseFile(browser, "ask-file", "not a licence");
             browser.click("#ask button.main");
-            shows(browser, "This is no signed file");
+            shows(browser, "This is not a signed licence server file");
             browser.press(Browser.Key.ESCAPE);
 
             browser.click("#server");
             browser.click("[data-what=rename]");
             browser.value("document.getElementById('ask-name').value = 'localhost'");
             browser.press(Browser.Key.ENTER);
-            shows(browser, "Registered products (3) are told");
+            shows(browser, "Registered products (3) receive");
             browser.click("#ask button.main");
-            shows(browser, "Products that still call by a former name (127.0.0.1): 3");
+            shows(browser, "Products still using a previous name (127.0.0.1): 3");
             chooseFile(browser, "signed-file", centre.invite("campus"));
             shows(browser, centre.server().get().fingerprint());
             browser.click("#ask button.main");

@@ -29,7 +29,7 @@ class LoginPagesTest {
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
             browser.click("#logins");
-            browser.until("document.body?.innerText.includes('On line: 3')");
+            browser.until("document.body?.innerText.includes('Active sessions: 3')");
             assertEquals(
                     1,
                     browser.value("document.querySelectorAll('header.top').length").asInt(),
@@ -37,7 +37,7 @@ class LoginPagesTest {
             browser.look("logins");
             browser.click("[data-end]");
             browser.click("#ask button.main");
-            browser.until("document.body.innerText.includes('li.wei is off line now.')");
+            browser.until("document.body.innerText.includes('li.wei was disconnected.')");
             assertEquals(
                     "li.wei",
                     radius.query(
@@ -47,7 +47,7 @@ class LoginPagesTest {
             browser.until("document.querySelector('.banner')");
             assertTrue(
                     text(browser, ".banner h2")
-                            .startsWith("chen.yu was refused because the account ended on"),
+                            .startsWith("chen.yu was rejected because the account expired on"),
                     text(browser, ".banner"));
             browser.look("refused");
             browser.language("zh-TW");
@@ -110,7 +110,7 @@ class LoginPagesTest {
                     "(window.onresize = () => document.getElementById('sheet-progress').scrollIntoView())()");
             browser.look("import-progress");
             radius.query("INSERT INTO gate VALUES (true)");
-            browser.until("document.body.innerText.includes('Done. Rows: 5,000')");
+            browser.until("document.body.innerText.includes('Import complete. Rows: 5,000')");
             assertEquals("5000", radius.query(imported));
             browser.click("[data-sheet=undo]:enabled");
             radius.awaitValue("0", imported);
@@ -137,7 +137,7 @@ class LoginPagesTest {
                     })()
                     """);
             browser.until("document.body?.innerText.includes('31/12/2026')");
-            assertTrue(text(browser, "#all").contains("Write a day like 2026-12-31."));
+            assertTrue(text(browser, "#all").contains("Enter a date such as 2026-12-31."));
             assertTrue(text(browser, "#all").contains("Studnets"));
             assertTrue(text(browser, "#sheet-values").contains("2027-06-30T23:59:59+08:00"));
             assertFalse(text(browser, "#sheet-values").contains("B-204"));

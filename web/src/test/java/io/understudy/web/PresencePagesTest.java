@@ -50,7 +50,7 @@ class PresencePagesTest {
                     audit);
 
             browser.click("#presence");
-            shows(browser, "at home on " + ALPHA);
+            shows(browser, "on home node " + ALPHA);
             try (BareStream astray = bench.authenticated("night.shift", BETA)) {
                 astray.open();
                 shows(browser, BETA + ":\u00a01");
@@ -60,13 +60,13 @@ class PresencePagesTest {
                 assertTrue(astray.await("<see-other-host.*?</").contains(PresenceBench.address(A)));
             }
             browser.click("[data-what=dual]");
-            shows(browser, "after a failover every client logs in again");
+            shows(browser, "all clients sign in again after a failover");
             browser.click("[data-what=drain][data-id=beta]");
             browser.click("#ask button.main");
-            shows(browser, "Use again");
+            shows(browser, "Resume");
             browser.click("[data-what=drain][data-id=alpha]");
             browser.click("#ask button.main");
-            shows(browser, "no other presence server takes users");
+            shows(browser, "no other presence server accepts users");
         }
     }
 }

@@ -99,7 +99,7 @@ class RadiusRoutesTest {
                 server.send(
                         server.operator("/aaa/users/nobody").header("Accept-Language", "ja").GET());
         assertEquals(404, refused.statusCode());
-        assertTrue(refused.body().contains("ユーザー「nobody」がいません"), refused.body());
+        assertTrue(refused.body().contains("ユーザー「nobody」は存在しません"), refused.body());
     }
 
     @Test

@@ -94,14 +94,15 @@ class SourcesPageTest {
 
             server.node.everybody.pass(Duration.ofMinutes(11));
             browser.click("#source-try");
-            browser.until("document.querySelector('#ask h2')?.innerText.includes('again')");
+            browser.until(
+                    "document.querySelector('#ask h2')?.innerText.includes('Confirm your password')");
             enter("ask-password", PASSWORD);
             browser.press(Browser.Key.ENTER);
             browser.until(
                     "document.getElementById('source-outcome')?.innerText.includes('operator')");
             browser.value("document.getElementById('source-outcome').scrollIntoView()");
             browser.look("directory-tried");
-            assertTrue(text("#source-outcome").contains("The password is right."));
+            assertTrue(text("#source-outcome").contains("The password is correct."));
             browser.click("#ask button[type=submit]");
             browser.until("document.querySelector('dl')?.innerText.includes('ldaps://')");
             browser.look("sources");
@@ -144,7 +145,7 @@ class SourcesPageTest {
             browser.click("[data-what=token]");
             enter("ask-name", "robot");
             browser.press(Browser.Key.ENTER);
-            browser.until("document.querySelector('#ask h2')?.innerText.includes('once more')");
+            browser.until("document.querySelector('#ask h2')?.innerText.includes('Sign in again')");
             browser.look("provider-again");
         }
     }

@@ -42,6 +42,9 @@ class TextsTest {
     private static final String PRODUCT_NAMES =
             "notices\\.format-(dingtalk|wecom|feishu|teams|pagerduty)";
 
+    /** A text that is only a protocol term and a value. */
+    private static final String VLAN = "aaa.vlan-is";
+
     private static final Pattern BLANK = Pattern.compile("\\{[\\w-]+}");
     private static final Path PAGE = Path.of("src", "main", "webapp");
     private static final Pattern USED =
@@ -119,7 +122,7 @@ class TextsTest {
                 english.keySet().stream()
                         .filter(key -> english.get(key).equals(texts.get(key)))
                         .filter(key -> hasWords(english.get(key)))
-                        .filter(key -> !key.matches(PRODUCT_NAMES))
+                        .filter(key -> !key.matches(PRODUCT_NAMES) && !key.equals(VLAN))
                         .toList();
         assertTrue(language.equals(Texts.FIRST) || same.isEmpty(), "Translate " + same);
     }
