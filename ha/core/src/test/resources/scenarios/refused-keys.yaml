@@ -13,19 +13,19 @@
 - at: 0.nodes
   write: []
   says:
-    - "[0].nodes names 0 nodes: name two, the home node first, or one that stands alone"
-    - "[0].instances[0].addresses[1] names an interface of alpha, which is no node of the group: name an interface of [], or none"
-    - "[0].instances[0].addresses[1] names an interface of beta, which is no node of the group: name an interface of [], or none"
+    - "[0].nodes names 0 nodes: name two, the home node first, or one standalone node"
+    - "[0].instances[0].addresses[1] names an interface of alpha, which is not a node of the group: name an interface of [], or none"
+    - "[0].instances[0].addresses[1] names an interface of beta, which is not a node of the group: name an interface of [], or none"
 - at: 0.nodes
   write: [alpha, al_pha]
   says:
-    - "[0].nodes[1] is 'al_pha': write al-pha: a node's name has no underscore, like that of a host"
-    - "[0].instances[0].addresses[1] names an interface of alpha, which is no node of the group: name an interface of [], or none"
-    - "[0].instances[0].addresses[1] names an interface of beta, which is no node of the group: name an interface of [], or none"
+    - "[0].nodes[1] is 'al_pha': write al-pha: node names, like host names, cannot contain underscores"
+    - "[0].instances[0].addresses[1] names an interface of alpha, which is not a node of the group: name an interface of [], or none"
+    - "[0].instances[0].addresses[1] names an interface of beta, which is not a node of the group: name an interface of [], or none"
 - at: 0.assignment
   write: left
   says:
-    - "[0].assignment is 'left', which is not known: write one of active-standby, balanced, none"
+    - "[0].assignment is 'left', which is unknown: write one of active-standby, balanced, none"
     - "[0].instances[1].home is 'beta', the second node of the group: write nodes: [beta, alpha], home first"
 - at: 0.timers
   write: slow
@@ -42,15 +42,15 @@
 - at: 0.failover
   write: by-hand
   says:
-    - "[0].failover is 'by-hand', which is not known: write one of automatic, manual"
+    - "[0].failover is 'by-hand', which is unknown: write one of automatic, manual"
 - at: 0.fallback
   write: true
   says:
-    - "[0].fallback is 'true': write a text, in quotation marks if need be"
+    - "[0].fallback is 'true': write a string, in quotation marks if necessary"
 - at: 0.on-quorum-loss
   write: ask
   says:
-    - "[0].on-quorum-loss is 'ask', which is not known: write one of stop, continue"
+    - "[0].on-quorum-loss is 'ask', which is unknown: write one of stop, continue"
 - at: 0.instances.0.name
   write: a b
   says:
@@ -61,15 +61,15 @@
 - at: 0.instances.0.home
   write: gamma
   says:
-    - "[0].instances[0].home is 'gamma', which is no node of the group: write alpha or beta"
+    - "[0].instances[0].home is 'gamma', which is not a node of the group: write alpha or beta"
 - at: 0.instances.0.home
   write: beta
   says:
-    - "[0].instances[1].home is 'beta', like that of all others: give each node the home of an instance, or write assignment: none"
+    - "[0].instances[1].home is 'beta', the same as for all other instances: make each node the home node of an instance, or write assignment: none"
 - at: 0.instances.0.addresses
   write: [here]
   says:
-    - "[0].instances[0].addresses[0] is 'here': write ADDRESS/PREFIX, like 10.77.0.100/24: the interface with that subnet carries it. Or name the interface: \"10.77.0.100/24 dev eth0\", or \"10.77.0.100/24 dev eth0 on alpha, ens192 on beta\""
+    - "[0].instances[0].addresses[0] is 'here': write ADDRESS/PREFIX, like 10.77.0.100/24: it is assigned to the interface in that subnet. Or name the interface: \"10.77.0.100/24 dev eth0\", or \"10.77.0.100/24 dev eth0 on alpha, ens192 on beta\""
 - at: 0.instances.0.ports
   write: [0]
   says:
@@ -87,7 +87,7 @@
 - at: 0.instances.0.services.0.kind
   write: docker
   says:
-    - "[0].instances[0].services[0].kind is 'docker', which is not known: write one of process, systemd, ocf, probe, users"
+    - "[0].instances[0].services[0].kind is 'docker', which is unknown: write one of process, systemd, ocf, probe, users"
 - at: 0.instances.0.services.2.unit
   write: web
   says:
@@ -105,7 +105,7 @@
 - at: 0.instances.0.services.3.parameters
   write: {a-b: 1}
   says:
-    - "[0].instances[0].services[3].parameters.a-b is no name of a variable: use letters, digits and _, first no digit"
+    - "[0].instances[0].services[3].parameters.a-b is not a valid variable name: use letters, digits and _, not starting with a digit"
 - at: 0.instances.0.services.0.start
   write: run
   says:
@@ -128,7 +128,7 @@
 - at: 0.instances.0.services.0.environment
   write: {a-b: 1}
   says:
-    - "[0].instances[0].services[0].environment.a-b is no name of a variable: use letters, digits and _, first no digit"
+    - "[0].instances[0].services[0].environment.a-b is not a valid variable name: use letters, digits and _, not starting with a digit"
 - at: 0.instances.0.services.0.environment
   write: x
   says:
@@ -136,7 +136,7 @@
 - at: 0.instances.0.services.0.environment
   write: {a: [b]}
   says:
-    - "[0].instances[0].services[0].environment.a is a list: write a text"
+    - "[0].instances[0].services[0].environment.a is a list: write a string"
 - at: 0.instances.0.services.0.probe
   write: {}
   says:
@@ -148,10 +148,10 @@
 - at: 0.instances.0.services.0.probe
   write: {volume: /srv}
   says:
-    - "[0].instances[0].services[0].probe is a volume, which is watched on both nodes at all times: write a service of kind: probe for it"
+    - "[0].instances[0].services[0].probe is a volume, which is always monitored on both nodes: write a service of kind: probe for it"
 - at: 0.instances.0.services.1.probe
   says:
-    - "[0].instances[0].services[1].probe is missing: write what to watch, {tcp: \"HOST:PORT\"}, {http: URL}, {command: [PROGRAM, ...]}, {jdbc: {url: URL}} or {volume: DIRECTORY}"
+    - "[0].instances[0].services[1].probe is missing: write what to monitor, {tcp: \"HOST:PORT\"}, {http: URL}, {command: [PROGRAM, ...]}, {jdbc: {url: URL}} or {volume: DIRECTORY}"
 - at: 0.instances.0.services.0.probe.command
   write: []
   says:
@@ -178,36 +178,36 @@
 - at: 0.instances.0.services.4.probe.jdbc.url
   write: jdbc:h2:x;user=y
   says:
-    - "[0].instances[0].services[4].probe.jdbc.url names a user or a password, which everybody could read: write user: and password-file: instead"
+    - "[0].instances[0].services[4].probe.jdbc.url contains a user name or password, which all users could read: write user: and password-file: instead"
 - at: 0.instances.0.services.4.probe.jdbc.user
   write: []
   says:
-    - "[0].instances[0].services[4].probe.jdbc.user is a list: write a text, in quotation marks if need be"
+    - "[0].instances[0].services[4].probe.jdbc.user is a list: write a string, in quotation marks if necessary"
 - at: 0.instances.0.services.4.probe.jdbc.password-file
   write: p
   says:
-    - "[0].instances[0].services[4].probe.jdbc.password-file is 'p': write a path from the root /"
+    - "[0].instances[0].services[4].probe.jdbc.password-file is 'p': write an absolute path"
 - at: 0.instances.0.services.4.probe.jdbc.query
   write: 1
   says:
-    - "[0].instances[0].services[4].probe.jdbc.query is '1': write a text, in quotation marks if need be"
+    - "[0].instances[0].services[4].probe.jdbc.query is '1': write a string, in quotation marks if necessary"
 - at: 0.instances.0.services.1.probe.volume.directory
   says:
     - "[0].instances[0].services[1].probe.volume.directory is missing: add a line directory: /srv/data"
 - at: 0.instances.0.services.1.probe.volume.directory
   write: ../x
   says:
-    - "[0].instances[0].services[1].probe.volume.directory is '../x': write a path from the root /, or from the data directory without .."
+    - "[0].instances[0].services[1].probe.volume.directory is '../x': write an absolute path, or one relative to the data directory without .."
 - at: 0.instances.0.services.1.probe.volume.warning
   write: 0
   says:
     - "[0].instances[0].services[1].probe.volume.warning is '0': write a whole number from 1 to 100"
-    - "[0].instances[0].services[1].probe.volume.warning the thresholds are 75, 60 and 70: write them in rising order: warning, serious, critical"
+    - "[0].instances[0].services[1].probe.volume.warning the thresholds are 75, 60 and 70: write them in ascending order: warning, serious, critical"
 - at: 0.instances.0.services.1.probe.volume.serious
   write: 101
   says:
     - "[0].instances[0].services[1].probe.volume.serious is '101': write a whole number from 1 to 100"
-    - "[0].instances[0].services[1].probe.volume.warning the thresholds are 50, 85 and 70: write them in rising order: warning, serious, critical"
+    - "[0].instances[0].services[1].probe.volume.warning the thresholds are 50, 85 and 70: write them in ascending order: warning, serious, critical"
 - at: 0.instances.0.services.1.probe.volume.critical
   write: 101
   says:
@@ -215,7 +215,7 @@
 - at: 0.instances.0.services.1.probe.volume.critical
   write: 10
   says:
-    - "[0].instances[0].services[1].probe.volume.warning the thresholds are 50, 60 and 10: write them in rising order: warning, serious, critical"
+    - "[0].instances[0].services[1].probe.volume.warning the thresholds are 50, 60 and 10: write them in ascending order: warning, serious, critical"
 - at: 0.instances.0.services.0.critical
   write: maybe
   says:
@@ -247,27 +247,27 @@
 - at: 0.instances.0.services.1.restarts
   write: 1
   says:
-    - "[0].instances[0].services[1].restarts has no meaning for kind: probe: remove it, or write kind: one of process, systemd, ocf, users"
+    - "[0].instances[0].services[1].restarts does not apply to kind: probe: remove it, or write kind: one of process, systemd, ocf, users"
 - at: 0.instances.0.services.0.unit
   write: web.service
   says:
-    - "[0].instances[0].services[0].unit has no meaning for kind: process: remove it, or write kind: systemd"
+    - "[0].instances[0].services[0].unit does not apply to kind: process: remove it, or write kind: systemd"
 - at: 0.instances.0.services.0.after
   write: [none]
   says:
-    - "[0].instances[0].services[web].after names 'none', which is no service of the instance: write names of services in [disk, unit, agent, web, query, radius]"
+    - "[0].instances[0].services[web].after names 'none', which is not a service of the instance: write names of services in [disk, unit, agent, web, query, radius]"
 - at: 0.instances.0.services.0.after
   write: [web]
   says:
-    - "[0].instances[0].services wait for one another in a circle: web after web: remove one 'after' of these, or write after: [] (without it a service comes after the one before)"
+    - "[0].instances[0].services have a circular dependency: web after web: remove one of these 'after' keys, or write after: [] (by default a service starts after the previous one)"
 - at: 0.instances.0.services.0.mode
   write: boot
   says:
-    - "[0].instances[0].services[0].mode is 'boot', which is not known: write one of automatic, manual"
+    - "[0].instances[0].services[0].mode is 'boot', which is unknown: write one of automatic, manual"
 - at: 0.instances.0.services.0.manualStop
   write: go
   says:
-    - "[0].instances[0].services[0].manualStop is 'go', which is not known: write one of stay, move"
+    - "[0].instances[0].services[0].manualStop is 'go', which is unknown: write one of stay, move"
 - at: 0.instances.0.services.0.dealy
   write: 5s
   says:
@@ -282,7 +282,7 @@
 - at: 0.instances.0.hooks.after-stop.run
   write: [dns]
   says:
-    - "[0].instances[0].hooks.after-stop.run begins with 'dns': write the program's whole path: no shell looks for it"
+    - "[0].instances[0].hooks.after-stop.run begins with 'dns': write the program's absolute path: it is run without a shell"
 - at: 0.instances.0.hooks.after-stop.limit
   write: 99ms
   says:
@@ -294,46 +294,46 @@
 - at: 0.instances.0.hooks.after-stop.required
   write: true
   says:
-    - "[0].instances[0].hooks.after-stop.required is true for after-stop: remove it: only before-start may keep an instance from a node; nothing may keep one from stopping"
+    - "[0].instances[0].hooks.after-stop.required is true for after-stop: remove it: only before-start can block an instance on a node, and no hook can block a stop"
 - at: 0.instances.0.databases.0.name
   write: 9
   says:
-    - "[0].instances[0].databases[0].name is '9': write a text, in quotation marks if need be"
+    - "[0].instances[0].databases[0].name is '9': write a string, in quotation marks if necessary"
 - at: 0.instances.0.databases.0.name
   write: a b
   says:
-    - "[0].instances[0].databases[0].name is 'a b': use letters, digits, _ and -, first a letter, at most 63 characters"
+    - "[0].instances[0].databases[0].name is 'a b': use letters, digits, _ and -, starting with a letter, at most 63 characters"
 - at: 0.instances.0.databases.0.name
   write: one
   says:
-    - "[0].instances[0].databases[1].name is 'one' again: give each database a name of its own"
+    - "[0].instances[0].databases[1].name is 'one', a duplicate: give each database a unique name"
 - at: 0.instances.0.databases.0.name
   write: postgres
   says:
-    - "[0].instances[0].databases[0].name is 'postgres', which the engine keeps for itself: choose another"
+    - "[0].instances[0].databases[0].name is 'postgres', which is reserved by the database engine: choose another"
 - at: 0.instances.0.databases.0.engine
   says:
     - "[0].instances[0].databases[0].engine is missing: add a line engine: one of postgresql, mariadb, h2, understudy"
 - at: 0.instances.0.databases.0.engine
   write: oracle
   says:
-    - "[0].instances[0].databases[0].engine is 'oracle', which is not known: write one of postgresql, mariadb, h2, understudy"
+    - "[0].instances[0].databases[0].engine is 'oracle', which is unknown: write one of postgresql, mariadb, h2, understudy"
 - at: 0.instances.0.databases.0.engine
   write: h2
   says:
-    - "[0].instances[0].databases[0].engine is 'h2', which Understudy copies but does not run: write protection: cold, or engine: postgresql"
+    - "[0].instances[0].databases[0].engine is 'h2', which Understudy backs up but does not run: write protection: cold, or engine: postgresql"
 - at: 0.instances.0.databases.0.protection
   write: warm
   says:
-    - "[0].instances[0].databases[0].protection is 'warm', which is not known: write one of synchronous, asynchronous, none, cold"
+    - "[0].instances[0].databases[0].protection is 'warm', which is unknown: write one of synchronous, asynchronous, none, cold"
 - at: 0.instances.0.databases.0.withoutStandby
   write: pray
   says:
-    - "[0].instances[0].databases[0].withoutStandby is 'pray', which is not known: write one of wait, continue"
+    - "[0].instances[0].databases[0].withoutStandby is 'pray', which is unknown: write one of wait, continue"
 - at: 0.instances.0.databases.1.withoutStandby
   write: wait
   says:
-    - "[0].instances[0].databases[1].withoutStandby has no meaning with protection: none: remove it: only a synchronous database ever waits for its standby"
+    - "[0].instances[0].databases[1].withoutStandby does not apply with protection: none: remove it: only a synchronous database ever waits for its standby"
 - at: 0.instances.0.databases.0.port
   write: 0
   says:
@@ -345,7 +345,7 @@
 - at: 0.instances.0.databases.0.settings
   write: {fsync: off}
   says:
-    - "[0].instances[0].databases[0].settings.fsync is no setting that a group file can give: remove it: it is misspelt, or Understudy sets it itself, or it belongs to one host and into its local.conf"
+    - "[0].instances[0].databases[0].settings.fsync is not a setting that a group file can set: remove it: it is misspelt, is managed by Understudy, or is host-specific and belongs in local.conf"
 - at: 0.instances.0.databases.0.copies
   write: x
   says:
@@ -353,7 +353,7 @@
 - at: 0.instances.0.databases.2.name
   write: -x
   says:
-    - "[0].instances[0].databases[2].name is '-x': use letters and digits of any script, blanks inside, and any of _ - . $ # @ + ~ ( ); first no - and no dot"
+    - "[0].instances[0].databases[2].name is '-x': use letters and digits of any script, inner spaces, and any of _ - . $ # @ + ~ ( ); do not start with - or a dot"
 - at: 0.instances.0.databases.2.name
   write: x_drill
   says:
@@ -361,7 +361,7 @@
 - at: 0.instances.0.databases.2.name
   write: mysql
   says:
-    - "[0].instances[0].databases[2].name is 'mysql', which the engine keeps for itself: choose another"
+    - "[0].instances[0].databases[2].name is 'mysql', which is reserved by the database engine: choose another"
 - at: 0.instances.0.databases.2.engine
   says:
     - "[0].instances[0].databases[2].engine is missing: add a line engine: one of postgresql, mariadb, h2, understudy"
@@ -372,11 +372,11 @@
 - at: 0.instances.0.databases.2.host
   write: 10.77.0.100
   says:
-    - "[0].instances[0].databases[2].host is '10.77.0.100', where every node finds the same engine: a standby would restore over the live database: write 127.0.0.1, or another place that is each node's own"
+    - "[0].instances[0].databases[2].host is '10.77.0.100', which is the same database server for every node: a standby would restore over the live database: write 127.0.0.1, or another location that is local to each node"
 - at: 0.instances.0.databases.2.directory
   write: /x
   says:
-    - "[0].instances[0].databases[2].directory has no meaning with engine: mariadb: remove it"
+    - "[0].instances[0].databases[2].directory does not apply with engine: mariadb: remove it"
 - at: 0.instances.0.databases.2.port
   write: 0
   says:
@@ -387,11 +387,11 @@
 - at: 0.instances.0.databases.2.user
   write: -x
   says:
-    - "[0].instances[0].databases[2].user is '-x': write at most 63 characters, the first no blank and no -"
+    - "[0].instances[0].databases[2].user is '-x': write at most 63 characters, not starting with a space or -"
 - at: 0.instances.0.databases.2.password-file
   write: p
   says:
-    - "[0].instances[0].databases[2].password-file is 'p': write a path from the root /"
+    - "[0].instances[0].databases[2].password-file is 'p': write an absolute path"
 - at: 0.instances.0.databases.2.backup
   write: 1
   says:
@@ -411,22 +411,22 @@
 - at: 0.instances.0.databases.2.withoutStandby
   write: wait
   says:
-    - "[0].instances[0].databases[2].withoutStandby has no meaning with protection: cold: remove it"
+    - "[0].instances[0].databases[2].withoutStandby does not apply with protection: cold: remove it"
 - at: 0.instances.0.databases.3.host
   write: x
   says:
-    - "[0].instances[0].databases[3].host has no meaning with engine: h2: remove it"
+    - "[0].instances[0].databases[3].host does not apply with engine: h2: remove it"
 - at: 0.instances.0.databases.3.directory
   says:
     - "[0].instances[0].databases[3].directory is missing: add a line directory: /srv/data"
 - at: 0.instances.0.databases.3.directory
   write: ../x
   says:
-    - "[0].instances[0].databases[3].directory is '../x': write a path from the root /, or from the data directory without .."
+    - "[0].instances[0].databases[3].directory is '../x': write an absolute path, or one relative to the data directory without .."
 - at: 0.instances.0.databases.3.port
   write: 1
   says:
-    - "[0].instances[0].databases[3].port has no meaning with engine: h2: remove it"
+    - "[0].instances[0].databases[3].port does not apply with engine: h2: remove it"
 - at: 0.instances.0.copies
   write: x
   says:
@@ -434,19 +434,19 @@
 - at: 0.instances.0.copies.mode
   write: mirror
   says:
-    - "[0].instances[0].copies.mode is 'mirror', which is not known: write one of standby, single, off"
+    - "[0].instances[0].copies.mode is 'mirror', which is unknown: write one of standby, single, off"
 - at: 0.instances.0.copies.schedule
   write: 25:00
   says:
-    - "[0].instances[0].copies.schedule '25:00' is no time of a day: write 00:00 to 23:59"
+    - "[0].instances[0].copies.schedule '25:00' is not a time of day: write 00:00 to 23:59"
 - at: 0.instances.0.copies.schedule
   write: 300
   says:
-    - "[0].instances[0].copies.schedule '300' is a number and no time of a day: write \"3:00\", with the quotation marks"
+    - "[0].instances[0].copies.schedule '300' is a number, not a time of day: write \"3:00\", with the quotation marks"
 - at: 0.instances.0.copies.zone
   write: Seoul
   says:
-    - "[0].instances[0].copies.zone is 'Seoul', which is no time zone: write Asia/Seoul"
+    - "[0].instances[0].copies.zone is 'Seoul', which is not a time zone: write Asia/Seoul"
 - at: 0.instances.0.copies.make-up
   write: x
   says:
@@ -454,15 +454,15 @@
 - at: 0.instances.0.copies.restore
   write: x
   says:
-    - "[0].instances[0].copies.restore is 'x', which is not known: write one of automatic, manual"
+    - "[0].instances[0].copies.restore is 'x', which is unknown: write one of automatic, manual"
 - at: 0.instances.0.copies.backup-path
   write: ../x
   says:
-    - "[0].instances[0].copies.backup-path is '../x': write a path from the root /, or from the data directory without .."
+    - "[0].instances[0].copies.backup-path is '../x': write an absolute path, or one relative to the data directory without .."
 - at: 0.instances.0.copies.restore-path
   write: /srv/out/x
   says:
-    - "[0].instances[0].copies.restore-path is '/srv/out/x', and backup-path is '/srv/out': write two directories of which neither is in the other"
+    - "[0].instances[0].copies.restore-path is '/srv/out/x', and backup-path is '/srv/out': write two directories that do not contain each other"
 - at: 0.instances.0.copies.keep
   write: 0
   says:
@@ -482,7 +482,7 @@
 - at: 0.instances.0.copies.keep-space
   write: 200
   says:
-    - "[0].instances[0].copies.keep-space is '200': write a text, in quotation marks if need be"
+    - "[0].instances[0].copies.keep-space is '200': write a string, in quotation marks if necessary"
 - at: 0.instances.0.copies.keep-space
   write: 0G
   says:
@@ -506,7 +506,7 @@
 - at: 0.instances.0.copies.key-file
   write: key
   says:
-    - "[0].instances[0].copies.key-file is 'key': write a path from the root /"
+    - "[0].instances[0].copies.key-file is 'key': write an absolute path"
 - at: 0.instances.0.copies.late-after
   write: 9m
   says:
@@ -518,7 +518,7 @@
 - at: 1.instances.0.copies
   write: {keep: 3}
   says:
-    - "[1].instances[0].copies has nothing to copy: write protection: cold or copies: true at a database, or remove it"
+    - "[1].instances[0].copies has no database to back up: set protection: cold or copies: true on a database, or remove it"
 - at: 0.instances.0.services.5.critical
   write: true
   says:
@@ -526,7 +526,7 @@
 - at: 0.instances.0.services.5.after
   write: []
   says:
-    - "[0].instances[0].services[5].after has no meaning with runs: both: remove it"
+    - "[0].instances[0].services[5].after does not apply with runs: both: remove it"
 - at: 0.instances.0.services.2.runs
   write: both
   says:

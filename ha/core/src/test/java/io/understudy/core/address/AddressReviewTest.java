@@ -72,8 +72,7 @@ class AddressReviewTest {
         AddressReview.Lack lack = review.lacks().get(0);
         assertEquals("nms.addresses[0]", lack.field());
         assertEquals(
-                "'10.77.0.100/24 dev eth0 on alpha, eth0 on beta' cannot come to beta: it names"
-                        + " eth0, which is no interface there",
+                "'10.77.0.100/24 dev eth0 on alpha, eth0 on beta' cannot be assigned to beta: it names eth0, which is not an interface there",
                 lack.sentence().toString());
         assertEquals(
                 "write \"10.77.0.100/24 dev eth0 on alpha, ens192 on beta\": ens192 has its"

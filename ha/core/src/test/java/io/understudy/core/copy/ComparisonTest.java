@@ -68,45 +68,45 @@ there.architecture=arm64  | OS              | FAILED  | Install the same operati
 there.version=1.2.4       | PRODUCT_VERSION | FAILED  | Upgrade alpha and beta to the same version of Understudy.
 link.ahead=2              | CLOCK           | PASSED  |
 link.ahead=-2             | CLOCK           | PASSED  |
-link.ahead=2.1            | CLOCK           | WARNING | Let alpha and beta take their time from the same source (NTP): their clocks are 2.1 s apart.
-link.ahead=-30            | CLOCK           | WARNING | Let alpha and beta take their time from the same source (NTP): their clocks are 30.0 s apart.
-link.ahead=-30.1          | CLOCK           | FAILED  | Let alpha and beta take their time from the same source (NTP): their clocks are 30.1 s apart.
-link.ahead=-              | CLOCK           | UNKNOWN | beta gave no answer (it is busy): see that it runs and is reached, then check again.
+link.ahead=2.1            | CLOCK           | WARNING | Synchronize alpha and beta with the same time source (NTP): their clocks differ by 2.1 s.
+link.ahead=-30            | CLOCK           | WARNING | Synchronize alpha and beta with the same time source (NTP): their clocks differ by 30.0 s.
+link.ahead=-30.1          | CLOCK           | FAILED  | Synchronize alpha and beta with the same time source (NTP): their clocks differ by 30.1 s.
+link.ahead=-              | CLOCK           | UNKNOWN | beta did not respond (it is busy): make sure that it is running and reachable, then check again.
 there.restore=25          | SPACE           | PASSED  |
-there.restore=24          | SPACE           | FAILED  | Make 25.0 GB free on beta in in: that is 2.5 times the size of the databases.
-here.backup=24            | SPACE           | FAILED  | Make 25.0 GB free on alpha in out: that is 2.5 times the size of the databases.
+there.restore=24          | SPACE           | FAILED  | Free up 25.0 GB in in on beta: 2.5 times the size of the databases is required.
+here.backup=24            | SPACE           | FAILED  | Free up 25.0 GB in out on alpha: 2.5 times the size of the databases is required.
 there.backup=0            | SPACE           | PASSED  |
-there.restore=-           | SPACE           | UNKNOWN | Free space or the size of a database could not be found out: see that the paths of copies can be read and that the databases answer, then check again.
+there.restore=-           | SPACE           | UNKNOWN | The free space or the size of a database could not be determined: make sure that the backup directories are readable and the databases respond, then check again.
 link.roundTrip=80         | ROUND_TRIP      | PASSED  |
-link.roundTrip=81         | ROUND_TRIP      | FAILED  | Find a shorter way between alpha and beta: an answer takes 81.0 ms, at most 80.0 ms is fit for copies.
-link.roundTrip=-          | ROUND_TRIP      | FAILED  | beta gave no answer (it is busy): see that it runs and is reached, then check again.
+link.roundTrip=81         | ROUND_TRIP      | FAILED  | Reduce the latency between alpha and beta: the round trip takes 81.0 ms, and backups allow at most 80.0 ms.
+link.roundTrip=-          | ROUND_TRIP      | FAILED  | beta did not respond (it is busy): make sure that it is running and reachable, then check again.
 link.sent=10              | BANDWIDTH       | PASSED  |
-link.sent=9               | BANDWIDTH       | FAILED  | Give copies from alpha to beta more bandwidth: 9.0 Mbit/s was measured, at least 10.0 Mbit/s is needed.
-link.received=9           | BANDWIDTH       | FAILED  | Give copies from beta to alpha more bandwidth: 9.0 Mbit/s was measured, at least 10.0 Mbit/s is needed.
-link.received=-           | BANDWIDTH       | UNKNOWN | beta gave no answer (it is busy): see that it runs and is reached, then check again.
-link.portThere=no route   | PORTS           | FAILED  | Let alpha connect to TCP port 7003 of beta (no route): open it in the firewalls between them, and see that Understudy runs there.
-link.portHere=no route    | PORTS           | FAILED  | Let beta connect to TCP port 7003 of alpha (no route): open it in the firewalls between them, and see that Understudy runs there.
-link.portHere=-           | PORTS           | UNKNOWN | beta gave no answer (it is busy): see that it runs and is reached, then check again.
-there.trigrams=1.5        | ENGINE_TRAITS   | WARNING | Install the same version of these extensions on alpha and beta, then say ALTER EXTENSION NAME UPDATE in nms: extension pg_trgm 1.6.
+link.sent=9               | BANDWIDTH       | FAILED  | Provide more bandwidth for backups from alpha to beta: 9.0 Mbit/s was measured, at least 10.0 Mbit/s is required.
+link.received=9           | BANDWIDTH       | FAILED  | Provide more bandwidth for backups from beta to alpha: 9.0 Mbit/s was measured, at least 10.0 Mbit/s is required.
+link.received=-           | BANDWIDTH       | UNKNOWN | beta did not respond (it is busy): make sure that it is running and reachable, then check again.
+link.portThere=no route   | PORTS           | FAILED  | Allow alpha to connect to TCP port 7003 of beta (no route): open it in the firewalls between them, and make sure that Understudy is running there.
+link.portHere=no route    | PORTS           | FAILED  | Allow beta to connect to TCP port 7003 of alpha (no route): open it in the firewalls between them, and make sure that Understudy is running there.
+link.portHere=-           | PORTS           | UNKNOWN | beta did not respond (it is busy): make sure that it is running and reachable, then check again.
+there.trigrams=1.5        | ENGINE_TRAITS   | WARNING | Install the same version of these extensions on alpha and beta, then run ALTER EXTENSION NAME UPDATE in nms: extension pg_trgm 1.6.
 there.trigrams=-          | ENGINE_TRAITS   | PASSED  |
 there.engine=15.4 (deb12) | ENGINE_VERSION  | PASSED  |
-there.engine=15.6         | ENGINE_VERSION  | WARNING | Let nms run on the same version on both nodes: install PostgreSQL 15.4 on beta.
-there.engine=14.9         | ENGINE_VERSION  | FAILED  | Let nms run on the same version on both nodes: install PostgreSQL 15.4 on beta.
-there.product=MariaDB     | ENGINE_VERSION  | FAILED  | Let nms run on the same version on both nodes: install PostgreSQL 15.4 on beta.
-there.encoding=LATIN1     | ENGINE_TRAITS   | FAILED  | Make nms on beta anew with the same settings as on alpha: encoding UTF8.
+there.engine=15.6         | ENGINE_VERSION  | WARNING | Run nms on the same version on both nodes: install PostgreSQL 15.4 on beta.
+there.engine=14.9         | ENGINE_VERSION  | FAILED  | Run nms on the same version on both nodes: install PostgreSQL 15.4 on beta.
+there.product=MariaDB     | ENGINE_VERSION  | FAILED  | Run nms on the same version on both nodes: install PostgreSQL 15.4 on beta.
+there.encoding=LATIN1     | ENGINE_TRAITS   | FAILED  | Recreate nms on beta with the same settings as on alpha: encoding UTF8.
 there.locale=-            | ENGINE_TRAITS   | PASSED  |
 there.exists=false        | DATABASES       | PASSED  |
-here.exists=false         | DATABASES       | FAILED  | Make nms on alpha, or take it out of the group file.
-there.creates=false       | DATABASES       | FAILED  | Let the user of nms on beta make, rename and drop databases.
-there.creates=-           | DATABASES       | UNKNOWN | See that the user of nms on beta may make, rename and drop databases: the engine did not tell.
-there.grants=GRANT ALL    | DATABASES       | WARNING | Let an administrator say this in the engine of nms on beta: GRANT ALL
-here.creates=false;here.grants=GRANT ALL | DATABASES | FAILED | Let an administrator say this in the engine of nms on alpha: GRANT ALL
+here.exists=false         | DATABASES       | FAILED  | Create nms on alpha, or remove it from the group file.
+there.creates=false       | DATABASES       | FAILED  | Grant the user of nms on beta permission to create, rename and drop databases.
+there.creates=-           | DATABASES       | UNKNOWN | Make sure that the user of nms on beta can create, rename and drop databases: the engine did not report its privileges.
+there.grants=GRANT ALL    | DATABASES       | WARNING | Run this as a database administrator on the server of nms on beta: GRANT ALL
+here.creates=false;here.grants=GRANT ALL | DATABASES | FAILED | Run this as a database administrator on the server of nms on alpha: GRANT ALL
 there.program=none        | CLIENT_PROGRAMS | FAILED  | Install pg_dump on beta, at least as new as the engine of nms.
 here.program=14.9         | CLIENT_PROGRAMS | FAILED  | Install pg_dump on alpha, at least as new as the engine of nms.
 here.program=17.1         | CLIENT_PROGRAMS | PASSED  |
 here.tool=pg_restore;here.program=16.9 | CLIENT_PROGRAMS | PASSED |
-here.tool=pg_restore;here.program=17.1 | CLIENT_PROGRAMS | FAILED | Install pg_restore 15 on alpha: the newer one there uses settings that the engine of nms does not know.
-here.program=-            | CLIENT_PROGRAMS | UNKNOWN | See that the programs that dump and load nms are on alpha: it could not tell.
+here.tool=pg_restore;here.program=17.1 | CLIENT_PROGRAMS | FAILED | Install pg_restore 15 on alpha: the newer version there uses settings that the engine of nms does not support.
+here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump and restore programs for nms are installed on alpha: this could not be checked.
 """)
     void oneDifferenceDecidesOneCheck(String change, String code, String result, String mend) {
         for (Check check : compare(change)) {
@@ -142,8 +142,7 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | See that the programs th
         Check version = named(compare(both), "ENGINE_VERSION");
         assertEquals("FAILED", version.result());
         assertEquals(
-                "Let the service of nms on alpha use H2 2.2: it could not open what a restore"
-                        + " writes.",
+                "Use H2 2.2 for the service of nms on alpha: its current version could not open the restored data.",
                 version.mend());
     }
 
@@ -174,7 +173,7 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | See that the programs th
                         .of(List.of("nms"));
         assertEquals("FAILED", named(checks, "ROUND_TRIP").result());
         for (Check check : checks) {
-            assertTrue(check.mend().startsWith("beta gave no answer (beta is down)"), check.mend());
+            assertTrue(check.mend().startsWith("beta did not respond (beta is down)"), check.mend());
             assertNull(check.there(), check::toString);
             if (!check.code().equals("ROUND_TRIP")) {
                 assertEquals("UNKNOWN", check.result(), check::toString);
@@ -185,7 +184,7 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | See that the programs th
                 new Comparison(there, here, LinkFacts.silent("beta", "beta is down."))
                         .of(List.of("nms"));
         assertTrue(
-                fromThere.stream().allMatch(c -> c.mend().startsWith("beta gave no answer")),
+                fromThere.stream().allMatch(c -> c.mend().startsWith("beta did not respond")),
                 fromThere::toString);
     }
 
@@ -215,9 +214,9 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | See that the programs th
         List<Check> checks = new Comparison(here, there, link("")).of(List.of("nms"));
         assertEquals("FAILED", named(checks, "DATABASES").result());
         assertEquals(
-                "Let beta reach nms: no connection. Start it.", named(checks, "DATABASES").mend());
+                "Make sure that beta can connect to nms: no connection. Start it.", named(checks, "DATABASES").mend());
         assertEquals(
-                "Mend first what the check of databases says about nms on beta.",
+                "First fix the error that the database check reports for nms on beta.",
                 named(checks, "ENGINE_VERSION").mend());
         assertEquals("UNKNOWN", named(checks, "ENGINE_TRAITS").result());
         assertEquals("UNKNOWN", named(checks, "CLIENT_PROGRAMS").result());

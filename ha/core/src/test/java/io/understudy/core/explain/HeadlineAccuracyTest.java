@@ -83,7 +83,7 @@ class HeadlineAccuracyTest {
         assertIs(gravity, situation, headline);
         assertTrue(headline.what().text().contains("radius"), headline.what()::text);
         assertTrue(headline.what().text().contains("on " + node), headline.what()::text);
-        assertEquals("What failed: " + NO_ANSWER, headline.why().text());
+        assertEquals("Error: " + NO_ANSWER, headline.why().text());
     }
 
     @Test
@@ -100,11 +100,11 @@ class HeadlineAccuracyTest {
         Headline headline = atHome(seen);
         assertIs("ALARM", "service-restarting", headline);
         assertEquals("web", headline.what().values().get("service"));
-        assertEquals("What failed: " + NO_ANSWER, headline.why().text());
+        assertEquals("Error: " + NO_ANSWER, headline.why().text());
         assertEquals("next.service-restarting", headline.next().key());
         assertEquals("next.service-down", atHome(seen.onlyInSync("alpha")).next().key());
         Seen failed = Seen.serving("alpha").reports("DOWN", "other").failing("alpha", NO_ANSWER);
-        assertEquals("What failed: " + NO_ANSWER, atHome(failed).why().text());
+        assertEquals("Error: " + NO_ANSWER, atHome(failed).why().text());
     }
 
     @Test
@@ -257,7 +257,7 @@ class HeadlineAccuracyTest {
         ExplanationView radius = explained(Seen.serving("alpha").radius("alpha", "DOWN", "x"));
         assertEquals(down, radius.nodes().get(0).facts().get(0).text());
         ExplanationView well = explained(Seen.serving("alpha"));
-        assertEquals("alpha is serving.", well.nodes().get(0).facts().get(0).text());
+        assertEquals("alpha is active.", well.nodes().get(0).facts().get(0).text());
     }
 
     @Test

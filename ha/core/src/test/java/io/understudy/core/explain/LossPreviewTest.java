@@ -148,9 +148,9 @@ class LossPreviewTest {
         assertEquals(Outcome.STAYS, after("beta"));
         assertEquals(Outcome.TAKEN_OVER, after("alpha"));
         List<Sentence> said = LossPreview.sentences(view(), group(), instance());
-        assertEquals("If witness goes now, alpha stays active.", said.get(2).text());
+        assertEquals("If witness fails now, alpha stays active.", said.get(2).text());
         assertEquals(
-                "If alpha goes now, beta takes over, after 3.5 s at the latest.",
+                "If alpha fails now, beta takes over within 3.5 s.",
                 said.get(0).text());
         assertEquals("preview.SECOND", said.get(3).key());
     }
@@ -164,7 +164,7 @@ class LossPreviewTest {
         List<Sentence> said = LossPreview.sentences(view(), group(), instance());
         assertEquals(2, said.size(), "nothing of a second loss: " + said);
         assertEquals(
-                "If beta goes now, no majority is left and alpha stops serving within "
+                "If beta fails now, quorum is lost and alpha stops serving within "
                         + Timers.FAST.byKey().get("lease")
                         + ".",
                 said.get(1).text());
@@ -215,8 +215,7 @@ class LossPreviewTest {
         assertEquals(Outcome.GOES_ON, after("beta"));
         assertEquals(Outcome.NO_MAJORITY, after("alpha"));
         assertEquals(
-                "If beta goes now, no majority is left, and alpha goes on alone, as by the record"
-                        + " only it may.",
+                "If beta fails now, quorum is lost and alpha continues alone, because the instance is pinned to it.",
                 LossPreview.sentences(view(), group(), instance()).get(1).text());
         gone = List.of();
         reasons = List.of("PINNED");

@@ -60,8 +60,8 @@ class SituationsTest {
     private static void check(
             ExplanationView view, String situation, String why, String next, Long since) {
         assertEquals(situation, view.headline().situation());
-        boolean last = view.headline().what().key().endsWith("-last");
-        assertTrue(last || view.headline().what().key().equals("what." + situation));
+        String what = view.headline().what().key().replaceFirst("-one-copy$", "");
+        assertTrue(what.endsWith("-last") || what.equals("what." + situation), what);
         assertEquals(why, view.headline().why().key());
         assertEquals(next, view.headline().next().key());
         assertEquals(since, view.headline().sinceMillis());
@@ -148,7 +148,7 @@ class SituationsTest {
                                 part(standby().contact(Contact.SILENT)));
         check(view, "holder-silent", "why.holder-silent", "next.holder-silent", 1000L);
         assertEquals(
-                "nms is interrupted: alpha does not answer, and beta takes over within seconds.",
+                "nms is interrupted: alpha is not responding, and beta will take over within seconds.",
                 view.headline().what().text());
     }
 
@@ -199,9 +199,9 @@ class SituationsTest {
                                 Map.of("LEASE_LOST", 10L),
                                 silent("alpha"),
                                 part(betaWithoutMajority()));
-        check(view, "no-majority", "why.no-majority", "next.no-majority", 10L);
+        check(view, "no-majority", "why.no-majority", "next.no-majority-either", 10L);
         assertEquals(
-                "nms is DOWN: alpha, witness cannot be reached, and beta must not serve alone.",
+                "nms is DOWN: alpha, witness cannot be reached, and beta must not run it alone.",
                 view.headline().what().text());
         assertEquals("L4", rule(view, "NO_MAJORITY"));
     }
@@ -213,7 +213,7 @@ class SituationsTest {
         ExplanationView view = seen.explain(NO_AGES, silent("alpha"), part(beta));
         check(view, "cut-off", "why.cut-off", "next.cut-off", 1000L);
         assertEquals(
-                "From beta nobody can tell whether nms is served: alpha cannot be reached.",
+                "The state of nms is unknown: beta cannot reach alpha.",
                 view.headline().what().text());
         ExplanationView held =
                 seen.heldBy("ann", "new disk").explain(NO_AGES, silent("alpha"), part(beta));
@@ -279,10 +279,10 @@ class SituationsTest {
     @Test
     void of_more_than_three_members_the_voters_are_told_apart() {
         ExplanationView three = Seen.serving("alpha").explain(NO_AGES, part(alphaServes()));
-        assertEquals("3 of 3 members vote.", three.facts().get(0).text());
+        assertEquals("3 of 3 members are voting.", three.facts().get(0).text());
         ExplanationView five =
                 Seen.serving("alpha").others(2).explain(NO_AGES, part(alphaServes()));
-        assertEquals("3 of 3 voters vote; the cluster has 5 members.", five.facts().get(0).text());
+        assertEquals("3 of 3 voting members are voting; the cluster has 5 members.", five.facts().get(0).text());
     }
 
     @Test
@@ -314,7 +314,7 @@ class SituationsTest {
         check(view, "service-failed", "why.service-ended", "next.service-failed", null);
         assertEquals("WARN", view.headline().gravity());
         assertEquals(
-                "alpha serves nms; its service radius has failed on alpha, beta.",
+                "nms is active on alpha; its service radius has failed on alpha, beta.",
                 view.headline().what().text());
     }
 
@@ -328,7 +328,7 @@ class SituationsTest {
                         .explain(Map.of("SERVICE_FAILED", 3L), part(alpha), silent("beta"));
         check(view, "failed-mode", "why.trouble", "next.failed-alone", 3L);
         assertEquals(
-                "Start beta, which is not seen, or mend what failed on alpha and recover.",
+                "Start beta, which is unreachable, or fix the error on alpha and recover the instance.",
                 view.headline().next().text());
         assertTrue(view.headline().why().text().contains("exit status 1"));
     }
@@ -407,7 +407,7 @@ class SituationsTest {
                         .heldBy("ann", "new disk")
                         .explain(Map.of("HELD", 5L), part(alphaServes()), part(beta));
         check(view, "held", "why.held", "next.held", 5L);
-        assertEquals("ann says: new disk", view.headline().why().text());
+        assertEquals("Reason given by ann: new disk", view.headline().why().text());
         assertEquals("R16", rule(view, "HELD"));
         assertEquals(List.of("HELD"), promotable(view, "beta").reasons());
     }
@@ -506,10 +506,9 @@ class SituationsTest {
                 Seen.serving("alpha")
                         .changedBy("ben", "services", 80)
                         .explain(NO_AGES, part(alpha), part(standby()));
-        assertEquals("What failed: it ended with status 3", view.headline().why().text());
+        assertEquals("Error: it ended with status 3", view.headline().why().text());
         assertEquals(
-                "ben changed the configuration 80 s ago (services). If that is the cause, go back:"
-                        + " understudy apply --previous",
+                "ben changed the configuration 80 s ago (services). If that is the cause, roll back: understudy apply --previous",
                 view.headline().next().text());
     }
 

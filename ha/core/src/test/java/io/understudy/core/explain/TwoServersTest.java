@@ -114,7 +114,7 @@ class TwoServersTest {
                         .lost("beta", "SILENT")
                         .withoutWitness(apart("ALONE", "SHARE", false, null))
                         .explain(Map.of());
-        assertEquals("what.standby-down", view.headline().what().key());
+        assertEquals("what.standby-down-one-copy", view.headline().what().key());
         assertEquals(List.of("casting.one-disk"), keys(view, "casting."));
     }
 

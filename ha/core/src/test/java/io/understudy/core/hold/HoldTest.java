@@ -25,7 +25,7 @@ class HoldTest {
                         .problem()
                         .orElseThrow()
                         .toString()
-                        .contains("ahead"));
+                        .contains("too early"));
         assertTrue(lasting(Duration.ofHours(-1), "x").problem().isPresent());
         assertTrue(
                 lasting(Duration.ofDays(31), "x")

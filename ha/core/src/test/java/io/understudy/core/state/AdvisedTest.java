@@ -20,8 +20,8 @@ class AdvisedTest {
     private static final Map<OperatorAction, Pattern> SAID =
             Map.of(
                     OperatorAction.RECOVER, Pattern.compile("\\bRecover\\b"),
-                    OperatorAction.FAILOVER, Pattern.compile("say failover"),
-                    OperatorAction.FALLBACK, Pattern.compile("fall back (when you like|now)"));
+                    OperatorAction.FAILOVER, Pattern.compile("understudy failover"),
+                    OperatorAction.FALLBACK, Pattern.compile("fail back (when convenient|now)"));
 
     private static Set<OperatorAction> offered(PairSituation s) {
         return Buttons.offers(s).stream()

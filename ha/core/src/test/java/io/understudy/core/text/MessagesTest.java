@@ -107,7 +107,7 @@ class MessagesTest {
     @Test
     void fillsInValues() {
         assertEquals(
-                "Failover of nms begins on alpha: On Admin Request.",
+                "Failover of nms started on alpha: On Admin Request.",
                 ENGLISH.event(
                         "FAILOVER_INVOKED",
                         Optional.of(InstanceName.of("nms")),
@@ -124,13 +124,13 @@ class MessagesTest {
     @Test
     void anOperatorsRequestIsToldInWordsAndEndsWhereNothingIsLeftToSay() {
         assertEquals(
-                "ann asked for Resync of nms",
+                "ann requested Resync of nms",
                 ENGLISH.event(
                         "OPERATOR_REQUEST",
                         Optional.of(InstanceName.of("nms")),
                         Map.of("by", "ann", "operation", "RESYNC", "comment", "")));
         assertEquals(
-                "ann asked for stop web of nms: a disk",
+                "ann requested stop web of nms: a disk",
                 ENGLISH.event(
                         "OPERATOR_REQUEST",
                         Optional.of(InstanceName.of("nms")),

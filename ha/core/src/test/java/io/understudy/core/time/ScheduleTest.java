@@ -186,17 +186,17 @@ class ScheduleTest {
 
     @ParameterizedTest
     @CsvSource({
-        "24:00,           is no time of a day",
-        "03:60,           is no time of a day",
-        "03.00,           is none",
-        "'',              is none",
-        "every,           is none",
-        "every day,       has no pause of whole minutes",
-        "every 0m,        has no pause of whole minutes",
-        "every 90s,       has no pause of whole minutes",
-        "every 25h,       has no pause of whole minutes",
-        "0 3 * *,         is none",
-        "0 0 3 * * *,     is none",
+        "24:00,           is not a time of day",
+        "03:60,           is not a time of day",
+        "03.00,           is not valid",
+        "'',              is not valid",
+        "every,           is not valid",
+        "every day,       does not have an interval of whole minutes",
+        "every 0m,        does not have an interval of whole minutes",
+        "every 90s,       does not have an interval of whole minutes",
+        "every 25h,       does not have an interval of whole minutes",
+        "0 3 * *,         is not valid",
+        "0 0 3 * * *,     is not valid",
         "60 3 * * *,      has the minute '60'",
         "0 24 * * *,      has the hour '24'",
         "0 3 0 * *,       has the day of the month '0'",
@@ -209,14 +209,14 @@ class ScheduleTest {
         "*/0 3 * * *,     has the minute */0",
         "5/10 3 * * *,    has the minute 5/10",
         "0 3 * * fri-mon, 'has the day of the week fri-mon, which ends before it begins'",
-        "0 3 30 feb *,    never comes",
+        "0 3 30 feb *,    never occurs",
     })
     void what_is_no_schedule_says_why(String text, String problem) {
         Schedule.Fault fault = Schedule.fault(text).orElseThrow();
         assertEquals(problem, fault.problem().toString());
         assertTrue(
                 fault.mend().toString().startsWith("write ")
-                        || fault.mend().toString().startsWith("name "));
+                        || fault.mend().toString().startsWith("use "));
         assertThrows(IllegalArgumentException.class, () -> Schedule.of(text));
     }
 

@@ -112,7 +112,7 @@ class DatabaseSettingsTest {
                         "restore_command")) {
             assertFalse(DatabaseSettings.all().containsKey(own), own);
         }
-        assertTrue(problem("fsync", "off").contains("Understudy sets it itself"));
+        assertTrue(problem("fsync", "off").contains("is managed by Understudy"));
     }
 
     @Test

@@ -289,8 +289,7 @@ class NodeFileTest {
         Map<String, String> file = good();
         file.put("data.directory", "/var/lib/understudy  # big disk");
         assertEquals(
-                "data.directory has a comment behind its value: write the comment into a line of"
-                        + " its own",
+                "data.directory has a comment after its value: move the comment to its own line",
                 NodeFile.read(file).problems().get(0).sentence());
     }
 
@@ -300,8 +299,7 @@ class NodeFileTest {
         file.put("cluster.members", "alpha@10.77.0.1,NMS_SRV01@10.77.0.2,witness@10.77.0.3");
         assertEquals(
                 List.of(
-                        "cluster.members has 'NMS_SRV01', which is no node name: write NMS-SRV01: a"
-                                + " node's name has no underscore, like that of a host"),
+                        "cluster.members has 'NMS_SRV01', which is not a valid node name: write NMS-SRV01: node names, like host names, cannot contain underscores"),
                 NodeFile.read(file).problems().stream().map(Problem::sentence).toList());
     }
 
