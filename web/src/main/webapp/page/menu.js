@@ -34,10 +34,27 @@ const opener = h("button", { type: "button", id: "menu-open", class: "quiet", po
 document.querySelector("header .brand").after(opener);
 document.querySelector("header").after(menu);
 
+// On a phone, language and account move into the menu, so that the headline stays on the first screen.
+const phone = matchMedia("(max-width: 40rem)");
+const tools = document.querySelector("header .tools");
+
+function placeTools() {
+  if (phone.matches && !menu.hidden) {
+    if (tools.parentElement !== menu) {
+      menu.prepend(tools);
+    }
+  } else if (tools.parentElement === menu) {
+    document.querySelector("header").append(tools);
+  }
+}
+
+phone.addEventListener("change", placeTools);
+
 export function showMenu(signedIn, may, parts) {
   const appears = signedIn && menu.hidden;
   document.body.classList.toggle("framed", signedIn);
   menu.hidden = !signedIn;
+  placeTools();
   menu.setAttribute("aria-label", t("page.menu"));
   opener.hidden = !signedIn;
   opener.textContent = t("page.menu");

@@ -35,7 +35,7 @@ let code = null;
 let entered = () => {};
 // What the provider is called, if people can sign in with one.
 let provider = null;
-// The names of cluster and node, once the node has answered.
+// The names of cluster and node and its HTTPS port, once the node has answered.
 let where = null;
 
 function shown() {
@@ -59,6 +59,9 @@ function shown() {
   $("who-enter").textContent = t(named ? "who.enter" : "token.enter");
   $("who-provider").hidden = !provider || way !== "name";
   $("who-provider").textContent = t("who.provider", { name: provider ?? "" });
+  if (where?.httpsPort && !secure) {
+    $("who-https").replaceChildren(h("a", { href: where.publicUrl ?? `https://${location.hostname}:${where.httpsPort}/` }, t("who.https")));
+  }
   $("who-other").hidden = !secure || way === "first";
   $("who-other").textContent = t(named ? "who.by-token" : "who.by-name");
 }
@@ -80,9 +83,6 @@ async function learnWays() {
     where = here;
     setIdentity(here);
     provider = secure ? here.provider : null;
-    if (here.httpsPort && !secure) {
-      $("who-https").replaceChildren(h("a", { href: here.publicUrl ?? `https://${location.hostname}:${here.httpsPort}/` }, t("who.https")));
-    }
     shown();
   } catch (failed) {
     // Name or token are asked for all the same.

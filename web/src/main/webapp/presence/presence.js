@@ -56,7 +56,7 @@ function condition(one) {
   ].filter(Boolean).map((line) => h("div", {}, line));
 }
 
-const counter = (name) => (one) => [number(one.counters[name]), small(name)];
+const counter = (name) => (one) => [number(one.counters[name]), small(name, "counter-name")];
 
 function servers() {
   return card("presence.servers",
