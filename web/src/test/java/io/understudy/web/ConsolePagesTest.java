@@ -138,13 +138,17 @@ class ConsolePagesTest {
         user.sees(".pill", "No connection");
         user.sees(".trouble .peer", "Open this page on beta");
         assertEquals(
-                List.of("http://10.77.0.2:" + server.page().getPort() + "/events.html?severity=ALARM"),
+                List.of(
+                        "http://10.77.0.2:"
+                                + server.page().getPort()
+                                + "/events.html?severity=ALARM"),
                 strings("[...document.querySelectorAll('.peer')].map((link) => link.href)"));
         browser.look("silent-node");
 
         server.node.groups = Pair.group(Pair.instance("nms", "alpha", "GOOD", "normal"));
         server.node.failure = null;
-        browser.until("document.querySelector('.pill.good') && !document.querySelector('.trouble')");
+        browser.until(
+                "document.querySelector('.pill.good') && !document.querySelector('.trouble')");
     }
 
     @Test
@@ -154,7 +158,9 @@ class ConsolePagesTest {
                 Pair.group(
                         Pair.instance("nms", "alpha", "ALARM", "service-unsteady")
                                 .replace("\"pid\"", "\"endings\": 4, \"pid\"")
-                                .replace("\"gone\"", "\"service\": \"desk\", \"times\": \"4\", \"gone\"")
+                                .replace(
+                                        "\"gone\"",
+                                        "\"service\": \"desk\", \"times\": \"4\", \"gone\"")
                                 .replace("advice.normal", "next.service-down"));
         user.visit("index.html");
         user.sees(".banner pre", "3 lines");
@@ -215,10 +221,16 @@ class ConsolePagesTest {
                         .formatted(new TextNode(sentence));
         assertEquals(
                 List.of(commands),
-                strings(parts + ".then((all) => all.flatMap((one) => one.dataset?.command ?? []))"));
+                strings(
+                        parts
+                                + ".then((all) => all.flatMap((one) => one.dataset?.command ?? []))"));
         assertEquals(
                 sentence,
-                String.join("", strings(parts + ".then((all) => all.map((one) => one.textContent ?? one))")));
+                String.join(
+                        "",
+                        strings(
+                                parts
+                                        + ".then((all) => all.map((one) => one.textContent ?? one))")));
     }
 
     @Test
@@ -235,7 +247,10 @@ class ConsolePagesTest {
         browser.click(".restore .command");
         user.sees("#toast", "Copied to clipboard");
         String copied = browser.value("window.copied").asText();
-        assertTrue(copied.matches("understudy cluster-backup restore \\S+ --passphrase-file passphrase.txt"), copied);
+        assertTrue(
+                copied.matches(
+                        "understudy cluster-backup restore \\S+ --passphrase-file passphrase.txt"),
+                copied);
         assertEquals(
                 List.of(),
                 strings(
@@ -429,7 +444,8 @@ class ConsolePagesTest {
     private static List<String> cutTexts() throws IOException {
         browser.value("import('/page/places.js').then((all) => { window.all = all.GROUPS; })");
         List<String> pages = new ArrayList<>();
-        browser.value("window.all.flatMap((group) => group.places).map((one) => one.page)").forEach(p -> pages.add(p.asText()));
+        browser.value("window.all.flatMap((group) => group.places).map((one) => one.page)")
+                .forEach(p -> pages.add(p.asText()));
         assertTrue(pages.size() > 3, pages::toString);
         List<String> cut = new ArrayList<>();
         for (String page : pages) {

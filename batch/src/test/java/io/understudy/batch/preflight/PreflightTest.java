@@ -187,7 +187,7 @@ class PreflightTest {
                 Set.of("FAILED", "UNKNOWN"),
                 view.checks().stream().map(Check::result).collect(Collectors.toSet()));
         assertTrue(
-                named(view, "OS").mend().startsWith("beta gave no answer (beta cannot be"),
+                named(view, "OS").mend().startsWith("beta did not respond (beta cannot be"),
                 named(view, "OS")::mend);
         assertNotNull(named(view, "OS").here());
         Timing.record("preflight with a silent standby", took, Duration.ofSeconds(30));
@@ -198,7 +198,7 @@ class PreflightTest {
         alpha.close();
         PreflightView view = onBeta.look(instance(CopyPlan.Mode.STANDBY));
         assertTrue(
-                view.checks().stream().allMatch(c -> c.mend().startsWith("alpha gave no answer")),
+                view.checks().stream().allMatch(c -> c.mend().startsWith("alpha did not respond")),
                 view::toString);
     }
 
@@ -232,7 +232,7 @@ class PreflightTest {
         beta.groups = List.of();
         Check os = named(onAlpha.look(instance(CopyPlan.Mode.STANDBY)), "OS");
         assertEquals("UNKNOWN", os.result());
-        assertTrue(os.mend().contains("beta knows no cold databases of nms"), os::mend);
+        assertTrue(os.mend().contains("beta has no cold databases of nms"), os::mend);
     }
 
     @Test

@@ -143,7 +143,9 @@ class TransferTest {
                                         Optional.empty(),
                                         System::nanoTime));
         assertEquals(Kind.REFUSED, unwanted.kind());
-        assertEquals("beta refuses it: other_db is not restored here.", unwanted.getMessage());
+        assertEquals(
+                "beta rejected the transfer: other_db is not restored here.",
+                unwanted.getMessage());
         TransferException large =
                 assertThrows(
                         TransferException.class,

@@ -363,7 +363,10 @@ class CommandsTest {
         String change =
                 "+ campus: {nodes: [alpha, beta], failover: automatic, fallback: manual,"
                         + " assignment: balanced}";
-        node.answers(APPLY + true, 200, "{\"version\":\"2.4\",\"differences\":[\"" + change + "\"]}")
+        node.answers(
+                        APPLY + true,
+                        200,
+                        "{\"version\":\"2.4\",\"differences\":[\"" + change + "\"]}")
                 .answers(APPLY + false, 200, "{\"version\":\"2.5\"}");
         String block = "  + campus:\n  +   nodes: [alpha, beta]\n  +   failover: automatic\n";
         assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file, "--dry-run"));

@@ -56,8 +56,10 @@ class H2CopyEngineTest extends CopyEngineContract {
         copy(engine, access, Beside.INCOMING);
         try (H2Service service = new H2Service(access, "")) {
             service.awaitRows(1);
-            assertSaid("shares it with nobody", () -> engine.dump(access).close());
-            assertSaid("shares it with nobody", () -> engine.swap(access, client -> {}));
+            assertSaid("opened exclusively by another process", () -> engine.dump(access).close());
+            assertSaid(
+                    "opened exclusively by another process",
+                    () -> engine.swap(access, client -> {}));
         }
         engine.swap(access, client -> {});
         assertEquals("11", generation("alone_db"));
@@ -121,7 +123,9 @@ class H2CopyEngineTest extends CopyEngineContract {
     @Test
     void noNameLeadsElsewhere() {
         Access access = place.access("x");
-        assertSaid("cannot be", () -> engine.facts(renamed(access, "../x")));
-        assertSaid("cannot be", () -> engine.facts(renamed(access, "x;INIT=SELECT 1")));
+        assertSaid("is not a valid H2 database name", () -> engine.facts(renamed(access, "../x")));
+        assertSaid(
+                "is not a valid H2 database name",
+                () -> engine.facts(renamed(access, "x;INIT=SELECT 1")));
     }
 }

@@ -135,7 +135,7 @@ class WholeCopyTest {
                 "REVOKE EVENT ON `hidden\\_db%`.* FROM hidden_db");
         String grant = "GRANT ALL ON `hidden\\_db%`.* TO `hidden_db`@`%`;";
         assertEquals(
-                List.of("what the copies' user may not see where it was backed up (" + grant + ")"),
+                List.of("objects that the backup user cannot see on the source (" + grant + ")"),
                 copyToAnother("hidden_db", grant));
     }
 

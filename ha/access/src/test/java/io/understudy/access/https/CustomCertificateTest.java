@@ -118,7 +118,7 @@ class CustomCertificateTest {
         put("nms.key", pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
         assertEquals(List.of(signed(keys).getSubjectX500Principal()), subjects());
         Instant late = NOW.plus(Duration.ofDays(400));
-        assertTrue(refusal(late).startsWith("it ended at 2028"), refusal(late));
+        assertTrue(refusal(late).startsWith("it expired at 2028"), refusal(late));
         Instant early = NOW.minus(Duration.ofDays(3));
         assertTrue(refusal(early).contains("this host's clock"), refusal(early));
         Files.write(
@@ -150,7 +150,7 @@ class CustomCertificateTest {
         KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         put("nms.crt", certificate(keys));
         put("nms.key", pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
-        assertTrue(refusal(NOW).contains("order one with a key of the kind EC"), refusal(NOW));
+        assertTrue(refusal(NOW).contains("order one with an EC (P-256) or RSA key"), refusal(NOW));
     }
 
     private List<Object> subjects() throws IOException {

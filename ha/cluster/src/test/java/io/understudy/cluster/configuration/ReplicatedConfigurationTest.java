@@ -152,7 +152,7 @@ class ReplicatedConfigurationTest {
         Files.writeString(directory.resolve("beta/voter/group.register"), "broken too");
         start(BETA);
         eventually(
-                "learned again",
+                "fetched again",
                 () -> members.get(BETA).it.current().equals(Optional.of(document)));
         assertEquals(2, alarms.stream().filter(a -> a.contains("damaged")).count());
         try (Stream<Path> kept = Files.list(directory.resolve("beta/voter"))) {

@@ -73,8 +73,8 @@ class SavedFileTest {
     void aBackslashThatWouldBeLostIsNamed(String path) throws IOException {
         assertEquals(
                 List.of(
-                        "line 6 has a backslash, which a node file does not keep: write / between"
-                                + " directories"),
+                        "line 6 has a backslash, which a node file treats as an escape"
+                                + " character: write / between directories"),
                 problems(NODE.replace("/srv/数据", path)));
     }
 

@@ -126,7 +126,7 @@ class YamlDocumentTest {
     void refusesKeysGivenTwice() {
         List<Problem> problems = problemsOf("group: a\nnodes: [x, y]\ngroup: b\n");
         assertEquals(
-                "line 3 has the key 'group' a second time: keep one of the two",
+                "line 3 has a duplicate key 'group': keep one of the two",
                 problems.get(0).sentence());
     }
 
@@ -134,7 +134,7 @@ class YamlDocumentTest {
     void refusesBrokenSyntax() {
         Problem problem = problemsOf("group: a\nnodes: [x\ninstances: }\n").get(0);
         assertTrue(problem.field().matches("line [23]"), problem::sentence);
-        assertTrue(problem.problem().toString().startsWith("is no YAML"), problem::sentence);
+        assertTrue(problem.problem().toString().startsWith("is not valid YAML"), problem::sentence);
     }
 
     @Test
@@ -147,7 +147,7 @@ class YamlDocumentTest {
     @Test
     void refusesDepthsNobodyWrites() {
         Checked<YamlDocument> deep = YamlDocument.parse("[".repeat(100) + "]".repeat(100));
-        assertTrue(deep.problems().get(0).problem().toString().startsWith("is no YAML"));
+        assertTrue(deep.problems().get(0).problem().toString().startsWith("is not valid YAML"));
     }
 
     @Test
@@ -178,21 +178,21 @@ class YamlDocumentTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "a:~  b: 1~_c: 2 | line 3 begins with a tab: write blanks in its place: to YAML a"
-                        + " tab has no width",
-                "a:~  mode: x~  schedule:03:00~ | line 3 has no plain colon with a blank behind"
+                "a:~  b: 1~_c: 2 | line 3 begins with a tab: use spaces instead: YAML does"
+                        + " not allow tabs for indentation",
+                "a:~  mode: x~  schedule:03:00~ | line 3 has no plain colon and space after"
                         + " 'schedule': write schedule: 03:00",
-                "a:~  schedule:03:00~  mode: x~ | line 2 has no plain colon with a blank behind"
+                "a:~  schedule:03:00~  mode: x~ | line 2 has no plain colon and space after"
                         + " 'schedule': write schedule: 03:00",
-                "group：campus~nodes: [x]~ | line 1 has no plain colon with a blank behind 'group':"
-                        + " write group: campus",
+                "group：campus~nodes: [x]~ | line 1 has no plain colon and space after"
+                        + " 'group': write group: campus",
                 "a: 1~b: \"D:\\iMC\"~ | line 2 has a backslash in double quotation marks: write"
                         + " single quotation marks, or two backslashes for one",
-                "a: [\"x]~b: 1~ | line 1 begins a text in quotation marks that does not end: write"
-                        + " the second quotation mark",
-                "a: 1~b: @x~ | line 2 has a value that means something else to YAML: put the value"
-                        + " into quotation marks",
-                "a: 1~b: x: y~ | line 2 has a value that means something else to YAML: put the"
+                "a: [\"x]~b: 1~ | line 1 has an unclosed quotation mark: add the closing"
+                        + " quotation mark",
+                "a: 1~b: @x~ | line 2 has a value with a special meaning in YAML: put the"
+                        + " value into quotation marks",
+                "a: 1~b: x: y~ | line 2 has a value with a special meaning in YAML: put the"
                         + " value into quotation marks",
             })
     void saysWhichSlipIsWhere(String text, String sentence) {

@@ -90,7 +90,7 @@ class JoiningTest {
         try (Joining late = new Joining(at, CODE)) {
             assertEquals(List.of("witness"), late.seats().stream().map(OpenSeat::name).toList());
             IOException taken = assertThrows(IOException.class, () -> late.take("beta"));
-            assertEquals("beta is not waited for here.", taken.getMessage());
+            assertEquals("beta is not expected to join here.", taken.getMessage());
         }
         join(WITNESS);
         assertEquals(List.of(), left.get(20, TimeUnit.SECONDS));

@@ -21,22 +21,21 @@ class TroubleTest {
 
     static Stream<Arguments> troubles() {
         return Stream.of(
-                Arguments.of(new ConnectException(), "nothing takes the connection there"),
-                Arguments.of(new TimeoutException(), "no answer came in time"),
+                Arguments.of(new ConnectException(), "the connection was refused"),
+                Arguments.of(new TimeoutException(), "the request timed out"),
                 Arguments.of(
-                        new HttpTimeoutException("request timed out"), "no answer came in time"),
+                        new HttpTimeoutException("request timed out"), "the request timed out"),
                 Arguments.of(
                         new IOException("HTTP/1.1 header parser received no bytes"),
-                        "the connection was broken off"),
-                Arguments.of(new NoSuchFileException("/etc/x"), "there is no /etc/x"),
-                Arguments.of(
-                        new AccessDeniedException("/etc/x"), "this account may not use /etc/x"),
+                        "the connection was interrupted"),
+                Arguments.of(new NoSuchFileException("/etc/x"), "the path /etc/x does not exist"),
+                Arguments.of(new AccessDeniedException("/etc/x"), "access to /etc/x is denied"),
                 Arguments.of(
                         new FileSystemException("/x", null, "Read-only file system"),
                         "/x: Read-only file system"),
                 Arguments.of(
                         new InvalidPathException("/d\u00fc", "Malformed input"),
-                        "the locale has no letters for the path /d\u00fc: set LANG=C.UTF-8"),
+                        "the locale cannot encode the path /d\u00fc: set LANG=C.UTF-8"),
                 Arguments.of(
                         new ExecutionException(new IllegalStateException("beta is full.")),
                         "beta is full"),
@@ -44,7 +43,8 @@ class TroubleTest {
                         new IOException("java.lang.IllegalStateException: beta is full."),
                         "beta is full"),
                 Arguments.of(
-                        new UncheckedIOException(new NoSuchFileException("/a")), "there is no /a"));
+                        new UncheckedIOException(new NoSuchFileException("/a")),
+                        "the path /a does not exist"));
     }
 
     @ParameterizedTest

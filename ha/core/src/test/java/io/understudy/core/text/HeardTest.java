@@ -18,7 +18,7 @@ class HeardTest {
         Phrase read = Heard.in(said.toString());
         assertEquals(said.toString(), read.toString());
         assertEquals(
-                "サービス 'web'：127.0.0.1:80 の TCP プローブが失敗：そこでは接続を受け付けていません。" + "そのログを見て設定を直してください",
+                "サービス 'web'：127.0.0.1:80 の TCP プローブが失敗：接続が拒否されました。ログを確認して設定を修正してください",
                 read.in(Locale.JAPAN));
     }
 

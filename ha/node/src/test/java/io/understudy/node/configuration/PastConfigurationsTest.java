@@ -45,7 +45,7 @@ class PastConfigurationsTest {
 
         assertEquals(ErrorCode.CONFIGURATION_CHANGED, refusal.code());
         assertEquals(
-                "Configuration 1.2 is in force, not 1.1; bob applied it on alpha at"
+                "The current configuration is 1.2, not 1.1; bob applied it on alpha at"
                         + " 2026-11-20T10:00:00Z. Changed since: ~ campus.failover: automatic ->"
                         + " manual.",
                 refusal.getMessage());
@@ -57,7 +57,7 @@ class PastConfigurationsTest {
         past.keep(only);
 
         assertEquals(
-                "Configuration 1.9 is in force, not 1.3; bob applied it on alpha at"
+                "The current configuration is 1.9, not 1.3; bob applied it on alpha at"
                         + " 2026-11-20T10:00:00Z.",
                 past.changed("1.3", Optional.of(only)).getMessage());
     }

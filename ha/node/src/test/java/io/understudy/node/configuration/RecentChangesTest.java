@@ -59,8 +59,8 @@ class RecentChangesTest {
         Map<String, String> details = new HashMap<>(changes.before(NMS));
         details.putAll(Map.of("node", "alpha", "why", "it ended"));
         assertEquals(
-                "A critical service of nms failed on alpha: it ended. This was 40 s after Li's"
-                        + " change of services. To go back: understudy apply --previous",
+                "A critical service of nms failed on alpha: it ended. This happened 40 s"
+                        + " after Li changed services. To roll back: understudy apply --previous",
                 Messages.in(Locale.ENGLISH).event("SERVICE_FAILED", Optional.of(NMS), details));
         assertEquals(Map.of(), changes.before(InstanceName.of("other")));
     }

@@ -210,7 +210,7 @@ class ReplicatedFilesTest {
         start(alpha, beta, 1);
         change("echo kept > f");
         sh(alpha.root.getParent(), "mv site mounted; mkdir site");
-        awaitProblem(alpha, "lacks its marker");
+        awaitProblem(alpha, "is missing its marker");
         assertFalse(alpha.files.flush(LIMIT));
         assertThrows(IOException.class, () -> alpha.files.prepareTakeover(false));
         assertEquals("kept", sh(beta.root, "cat f"));
@@ -235,7 +235,7 @@ class ReplicatedFilesTest {
         start(alpha, beta, 1);
         sh(beta.root.getParent(), "mv site mounted; mkdir site");
         sh(alpha.root, "echo 1 > f");
-        awaitProblem(beta, "lacks its marker");
+        awaitProblem(beta, "is missing its marker");
         assertFalse(alpha.files.flush(LIMIT));
         assertEquals("", sh(beta.root, "ls -A"));
     }

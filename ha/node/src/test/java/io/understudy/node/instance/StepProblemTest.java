@@ -30,7 +30,7 @@ class StepProblemTest {
     @Test
     void aStartThatTakesTooLongNamesWhatItWaitsForAndTheLimit() {
         assertEquals(
-                "service web did not come to work (it is starting) within start-limit (30s)",
+                "service web did not become healthy (it is starting) within start-limit (30s)",
                 of(
                         Step.SERVICES_START,
                         StepOutcome.UNKNOWN,

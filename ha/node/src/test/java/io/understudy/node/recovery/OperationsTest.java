@@ -53,11 +53,11 @@ class OperationsTest {
         assertEquals("REFUSED", second.state());
         assertEquals("OPERATION_UNDER_WAY", second.code());
         assertTrue(
-                second.words().message().contains("ann from 10.0.0.5 が 3 s 前に求めたスイッチオーバーです"),
+                second.words().message().contains("ann from 10.0.0.5 が 3 s 前に要求したスイッチオーバーです"),
                 second::toString);
         assertTrue(
                 second.message()
-                        .endsWith("It is the switchover that ann from 10.0.0.5 asked for 3 s ago."),
+                        .endsWith("It is the switchover that ann from 10.0.0.5 requested 3 s ago."),
                 second.message());
     }
 
@@ -65,6 +65,6 @@ class OperationsTest {
     void whatTheNodeDoesByItselfAndWhatConcernsAnotherInstanceNameNobody() {
         operations.begin("SWITCHOVER", "other", "ann");
         OperationView view = refused(operations.begin("FAILOVER", "nms", "bob"));
-        assertTrue(view.message().contains("Nobody asked for it here"), view.message());
+        assertTrue(view.message().contains("It was not requested on this node"), view.message());
     }
 }

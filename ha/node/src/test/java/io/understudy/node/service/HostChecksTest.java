@@ -167,7 +167,7 @@ class HostChecksTest {
     void anAgentsRefusalIsToldInItsOwnWords() throws Exception {
         String said = validate(OFFERED, "echo 'no file /etc/x.conf' >&2; exit 5").orElseThrow();
         assertTrue(said.contains("ocf:test:thing"), said);
-        assertTrue(said.contains("something that is not installed (status 5)"), said);
+        assertTrue(said.contains("'not installed' (status 5)"), said);
         assertTrue(said.endsWith("no file /etc/x.conf"), said);
         assertTrue(
                 Files.readString(ServiceLog.file(data, InstanceName.of("nms"), "web"))
@@ -177,7 +177,7 @@ class HostChecksTest {
     @Test
     void anAgentThatHangsIsGivenUp() throws Exception {
         String said = validate(OFFERED, "sleep 60").orElseThrow();
-        assertTrue(said.contains("did not end within 1000 ms"), said);
+        assertTrue(said.contains("timed out after 1000 ms"), said);
     }
 
     @Test

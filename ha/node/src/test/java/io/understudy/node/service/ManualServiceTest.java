@@ -146,7 +146,7 @@ class ManualServiceTest {
         runner.stopByHand("web").toCompletableFuture().get(15, TimeUnit.SECONDS);
         assertEquals(ServiceCondition.STOPPED, facts("web").condition());
         assertTrue(facts("web").byHand());
-        assertEquals(Optional.of("service 'web': it was stopped by hand"), facts("web").problem());
+        assertEquals(Optional.of("service 'web': it was stopped manually"), facts("web").problem());
         TimeUnit.MILLISECONDS.sleep(300);
         assertEquals(ServiceCondition.STOPPED, facts("web").condition());
         assertTrue(runner.startByHand("web"));
@@ -159,7 +159,7 @@ class ManualServiceTest {
         run(service("web", StartMode.AUTOMATIC, ManualStop.MOVE));
         runner.stopByHand("web").toCompletableFuture().get(15, TimeUnit.SECONDS);
         assertEquals(ServiceCondition.FAILED, facts("web").condition());
-        assertTrue(facts("web").problem().orElseThrow().contains("stopped by hand"));
+        assertTrue(facts("web").problem().orElseThrow().contains("stopped manually"));
     }
 
     @Test

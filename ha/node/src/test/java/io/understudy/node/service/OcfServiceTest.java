@@ -247,7 +247,7 @@ class OcfServiceTest {
         OcfBody body = agent("start) setsid -f sleep 300; sleep 300 ;;\nmonitor) exit 7 ;;", pid());
         long begun = System.nanoTime();
         IOException e = assertThrows(IOException.class, () -> body.start(ONE));
-        assertTrue(e.getMessage().contains("did not end within 2000 ms"), e.getMessage());
+        assertTrue(e.getMessage().contains("timed out after 2000 ms"), e.getMessage());
         Timing.recordSince("a hung OCF start is killed", begun, Duration.ofSeconds(8));
         assertFalse(group.populated());
     }
@@ -262,7 +262,7 @@ class OcfServiceTest {
         body.start(ONE);
         Files.createFile(data.resolve("ocf/hang"));
         ProbeResult result = body.look(ONE, LIMIT);
-        assertTrue(result.problem().contains("did not end within 500 ms"), result::problem);
+        assertTrue(result.problem().contains("timed out after 500 ms"), result::problem);
     }
 
     @Test
@@ -325,7 +325,7 @@ class OcfServiceTest {
         OcfBody dumb = agent(GOOD, pid());
         Files.writeString(data.resolve("ocf/meta.xml"), "I am no agent");
         IOException d = assertThrows(IOException.class, () -> dumb.start(ONE));
-        assertTrue(d.getMessage().contains("does not describe itself"), d::getMessage);
+        assertTrue(d.getMessage().contains("did not return its metadata"), d::getMessage);
     }
 
     @Test

@@ -237,7 +237,7 @@ class SystemdServiceTest {
         say("more", "Type=oneshot");
         say("exited", "");
         IOException seen = assertThrows(IOException.class, () -> body().start(ONE));
-        assertTrue(seen.getMessage().contains("whose own process is the server"), seen::getMessage);
+        assertTrue(seen.getMessage().contains("that runs the server process"), seen::getMessage);
         assertEquals("stop", calls().get(calls().size() - 1), "it was left active");
     }
 
@@ -314,7 +314,7 @@ class SystemdServiceTest {
     void withoutSystemdItSaysSo() throws Exception {
         say("system", "offline");
         IOException e = assertThrows(IOException.class, () -> body().start(ONE));
-        assertTrue(e.getMessage().contains("systemd does not run on this host"), e::getMessage);
+        assertTrue(e.getMessage().contains("systemd is not running on this host"), e::getMessage);
     }
 
     @Test

@@ -43,7 +43,8 @@ class EventTimesTest {
 
     private void request(String code, String operation, String by) {
         Map<String, String> details = Map.of("operation", operation, "by", by);
-        times.happened(new EventView(1, NOON.toString(), "alpha", "nms", "INFO", code, details, ""));
+        times.happened(
+                new EventView(1, NOON.toString(), "alpha", "nms", "INFO", code, details, ""));
     }
 
     @Test

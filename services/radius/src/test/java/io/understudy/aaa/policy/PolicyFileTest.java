@@ -20,7 +20,7 @@ class PolicyFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "secret: \"hunter2 | this is no YAML; look at the line before too | 4",
+                "secret: \"hunter2 | this is not valid YAML; check the previous line too | 4",
                 "hunter2: x | there or in the line before is a key that is not known | 4",
                 "id: hunter2 | a value is of another kind than its key wants | 3"
             })

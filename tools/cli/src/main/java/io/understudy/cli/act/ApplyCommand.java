@@ -98,7 +98,8 @@ public final class ApplyCommand extends RemoteCommand {
     }
 
     private void show(JsonNode difference) {
-        changes(difference).forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
+        changes(difference)
+                .forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
         console.out().flush();
     }
 

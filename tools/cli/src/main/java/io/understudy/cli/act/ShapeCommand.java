@@ -25,7 +25,8 @@ abstract class ShapeCommand extends ChangeCommand {
 
     @Override
     final void tellPeople(JsonNode answer) {
-        answer.path("differences").forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
+        answer.path("differences")
+                .forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
         console.out().flush();
         List<String> nodes = new ArrayList<>();
         answer.path("nodes").forEach(n -> nodes.add(n.asText()));

@@ -86,7 +86,8 @@ abstract class ChangeCommand extends ServiceCommand {
         if (!change.path("changed").asBoolean()) {
             console.say("services.unchanged");
         }
-        change.path("changes").forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
+        change.path("changes")
+                .forEach(line -> DiffLines.of(line.asText()).forEach(console.out()::println));
         change.path("warnings").forEach(line -> console.out().println("! " + line.asText()));
         console.out().flush();
     }

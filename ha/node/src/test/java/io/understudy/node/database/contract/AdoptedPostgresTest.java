@@ -95,7 +95,7 @@ class AdoptedPostgresTest extends AdoptionContract {
                         alpha.engine
                                 .observe()
                                 .notice()
-                                .filter(text -> text.contains("is not taken over"))
+                                .filter(text -> text.contains("is not applied"))
                                 .isPresent());
 
         alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);

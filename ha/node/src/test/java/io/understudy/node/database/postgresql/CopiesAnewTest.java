@@ -59,7 +59,7 @@ class CopiesAnewTest {
             }
             Files.writeString(beta.root().resolve("data/global/pg_control"), "damaged");
             DatabaseException e = assertThrows(DatabaseException.class, () -> follow(beta, alpha));
-            assertTrue(e.getMessage().contains("copied again after 5 min"), e.getMessage());
+            assertTrue(e.getMessage().contains("rebuilt again after 5 min"), e.getMessage());
             assertEquals(List.of("data"), copies(beta));
 
             // Another process on this node knows of no earlier attempt, and keeps nothing of it.

@@ -60,7 +60,7 @@ class KeptAwayTest {
                         assertThrows(
                                 DatabaseException.class,
                                 () -> follow(alpha, beta, Duration.ofSeconds(2)));
-                assertTrue(late.getMessage().contains("nothing moved"), late.getMessage());
+                assertTrue(late.getMessage().contains("no progress"), late.getMessage());
             }
             assertFalse(follow(alpha, beta, LIMIT).seeded());
             beta.execute("INSERT INTO t VALUES (2)");
