@@ -78,7 +78,7 @@ servers:
     remove: ['undo secondary accounting {address}']
     keep: ['secondary accounting {address} {port}{rest}']
 settings:
-  # After this time the device tries a server again that was silent. Its own default is 5 minutes.
+  # After this time the device retries a server that did not answer. Its own default is 5 minutes.
   - subject: QUIET_MINUTES
     section: scheme
     line: ' +timer quiet (?<value>\d+)'
@@ -100,7 +100,7 @@ settings:
     wanted: '{tries}'
     set: ['retry {value}']
     unset: [undo retry]
-  # Without it nobody knows that the device has started anew, and its old sessions stay open.
+  # Without it the server does not learn of a restart, and the device's old sessions stay open.
   - subject: START_NOTICE
     section: scheme
     line: ' +accounting-on (?<value>enable).*'

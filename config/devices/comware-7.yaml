@@ -24,7 +24,7 @@ unsaved: { ask: display current-configuration diff, line: '[+-](?![+-]).*' }
 enter: [system-view]
 leave: [return]
 returns:
-  # Early releases lack the command. Without its number it is incomplete, and sets nothing.
+  # Early releases do not have the command. Without its number it is incomplete, and sets nothing.
   probe:
     ask: [system-view, configuration commit delay]
     unknown: ' *% ?(?:Unrecognized|Too many|Wrong).*|Permission denied.*'
@@ -86,7 +86,7 @@ servers:
     remove: ['undo secondary accounting {address} {port}{? vpn-instance {vrf}}']
     keep: ['secondary accounting {address} {port}{rest}']
 settings:
-  # After this time the device tries a server again that was silent. Its own default is 5 minutes.
+  # After this time the device retries a server that did not answer. Its own default is 5 minutes.
   - subject: QUIET_MINUTES
     section: scheme
     line: ' +timer quiet (?<value>\d+)'
@@ -108,7 +108,7 @@ settings:
     wanted: '{tries}'
     set: ['retry {value}']
     unset: [undo retry]
-  # Without it nobody knows that the device has started anew, and its old sessions stay open.
+  # Without it the server does not learn of a restart, and the device's old sessions stay open.
   - subject: START_NOTICE
     section: scheme
     line: ' +accounting-on (?<value>enable).*'

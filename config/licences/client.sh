@@ -1,14 +1,14 @@
 #!/bin/sh
-# One product at its licence server. Needs curl 7.55 or later.
+# Registers a product at its licence server and reports its usage. Needs curl 7.55 or later.
 #
 #   client.sh STATE register URL AUTHORITY TOKEN_FILE PRODUCT [VERSION]
 #   client.sh STATE report USED
 #   client.sh STATE renew
 #   client.sh STATE leave
 #
-# STATE is a file of this installation's own; leave it out of images of machines. One call at a time.
-# The answer is printed as JSON. Exit status: 0 done, 1 refused, 2 wrong use, 3 no answer: then the
-# product goes on working and calls again later; what had no answer is sent again, and counted once.
+# STATE is this installation's state file; exclude it from machine images. Run one call at a time.
+# The answer is printed as JSON. Exit status: 0 done, 1 refused, 2 wrong usage, 3 no answer. After 3,
+# keep working and call again later; an unanswered request is repeated and counted once.
 set -eu
 umask 077
 
@@ -74,7 +74,7 @@ call() {
                 ;;
         esac
         [ "$attempt" -lt 25 ] || { printf 'no answer: %s\n' "$answer" >&2; exit 3; }
-        # By chance, so that all products do not come back in the same moment.
+        # Random jitter, so that products do not all retry at once.
         sleep "$((attempt > 4)).$((0x$(word 1) % 9 + 1))"
     done
 }
