@@ -5,27 +5,20 @@ import java.util.Locale;
 /** The parts of a move, in the order in which they mostly end. docs/reference/moves.md has them. */
 public enum MovePhase {
     DETECT(
-            "from the old holder's last heartbeat until it is suspected or proven gone; none where"
-                    + " it gave the instance away in order"),
+            "from the old holder's last heartbeat until it is suspected or confirmed offline; absent after a graceful handover"),
     DECIDE(
-            "until nothing but the old holder's right to serve stands in the way (a majority"
-                    + " answers, the copy is in sync, failover is automatic or asked for); in an"
-                    + " orderly move, until the old holder begins to stop"),
+            "until only the old holder's lease blocks the takeover (there is quorum, the replica is in sync, failover is automatic or requested); in a planned move, until the old holder begins to stop"),
     FENCE(
-            "until the old holder certainly serves no more (it has stopped in order, its lease is"
-                    + " over, or its processes are proven gone) and the voters and the ledger"
-                    + " have consented"),
-    PROMOTE("until the databases take writes; none without a database"),
+            "until the old holder is certain to have stopped (it stopped gracefully, its lease expired, or its processes are confirmed dead) and the voting members and the ledger have agreed"),
+    PROMOTE("until the databases accept writes; absent without a database"),
     ANNOUNCE(
-            "until the virtual addresses are here and announced, before the services, which may"
-                    + " listen at them; none without addresses"),
+            "until the virtual IP addresses are assigned and announced, before the services, which may listen on them; absent without addresses"),
     START("until every critical service has started and answers"),
     CONFIRMED(
-            "until another member has seen the addresses at this host's hardware address; none"
-                    + " where nobody looked"),
+            "until another member has seen the addresses at this host's MAC address; absent if no member checked"),
     FIRST_SUCCESS(
             "until the first observation after the start that shows every critical service"
-                    + " answering its probe and every database carrying out a statement");
+                    + " answering its probe and every database executing a statement");
 
     private final String meaning;
 

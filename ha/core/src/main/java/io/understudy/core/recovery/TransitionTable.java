@@ -69,7 +69,7 @@ final class TransitionTable {
         rows(
                 ALL,
                 EventKind.VOTERS,
-                "noted, and since when a voter is missing",
+                "noted, and since when a voting member is missing",
                 (t, e) -> Pinning.noted(t, (Event.Voters) e));
         lease();
         ledger();
@@ -82,7 +82,7 @@ final class TransitionTable {
         rows(
                 watching,
                 EventKind.LEASE_READ,
-                "noted; read again when it would be over",
+                "noted; read again when it would expire",
                 (t, e) -> LeaseKeeping.read(t, ((Event.LeaseRead) e).lease()));
         rows(
                 EnumSet.complementOf(watching),
@@ -102,7 +102,7 @@ final class TransitionTable {
         rows(
                 HOLDING,
                 EventKind.LEASE_ANSWERED,
-                "given: the right counts from before it was asked for; refused: kill; else ask again",
+                "given: the lease is timed from before the request; refused: kill; else ask again",
                 (t, e) -> LeaseKeeping.renewed(t, ((Event.LeaseAnswered) e).outcome()));
     }
 
@@ -118,7 +118,7 @@ final class TransitionTable {
         rows(
                 EnumSet.complementOf(EnumSet.of(Phase.STANDBY)),
                 EventKind.LEDGER_READ,
-                "ignored: who claims or holds knows better",
+                "ignored: a claimant or holder has newer information",
                 TransitionTable::ledgerAnswered);
         rows(
                 EnumSet.of(Phase.CLAIMING),
@@ -198,7 +198,7 @@ final class TransitionTable {
         rows(
                 EnumSet.of(Phase.STANDBY),
                 EventKind.STEP_ENDED,
-                "the copy follows, or is tried again",
+                "the replica follows the primary, or is retried",
                 (t, e) ->
                         ended(
                                 t,
@@ -213,7 +213,7 @@ final class TransitionTable {
         rows(
                 EnumSet.of(Phase.ACTIVATING),
                 EventKind.STEP_ENDED,
-                "next step; a database that does not start gives the turn away",
+                "next step; a database that does not start hands the instance over",
                 (t, e) ->
                         ended(
                                 t,
@@ -224,7 +224,7 @@ final class TransitionTable {
         rows(
                 EnumSet.of(Phase.ACTIVE),
                 EventKind.STEP_ENDED,
-                "replication or mending goes on",
+                "replication or recovery continues",
                 (t, e) ->
                         ended(
                                 t,
@@ -255,7 +255,7 @@ final class TransitionTable {
         rows(
                 EnumSet.of(Phase.CLAIMING, Phase.STOPPED),
                 EventKind.STEP_ENDED,
-                "ignored: a step of the time before",
+                "ignored: a step of an earlier phase",
                 (t, e) -> ended(t, (Event.StepEnded) e, (was, end) -> {}));
     }
 
@@ -283,12 +283,12 @@ final class TransitionTable {
         rows(
                 ALL,
                 EventKind.HOLD,
-                "noted: until it ends nothing is moved, started, mended or copied by itself",
+                "noted: until it ends nothing is moved, started, recovered or rebuilt automatically",
                 (t, e) -> Holding.set(t, ((Event.Hold) e).time()));
         rows(
                 ALL,
                 EventKind.TRY_AGAIN,
-                "a failed start here no longer counts; mending is due now",
+                "a failed start here no longer counts; recovery is due now",
                 (t, e) -> {
                     t.s.failedHere = Optional.empty();
                     t.s.mendDue = t.now;
@@ -302,7 +302,7 @@ final class TransitionTable {
         rows(
                 EnumSet.complementOf(EnumSet.of(Phase.ACTIVE, Phase.STOPPED)),
                 EventKind.STOP,
-                "stop when what is under way has ended",
+                "stop when the current operation has finished",
                 (t, e) -> {
                     t.s.stopAfterwards = true;
                     if (!((Event.Stop) e).handOver()) {
