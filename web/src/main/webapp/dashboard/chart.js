@@ -59,7 +59,7 @@ function configuration({ type, labels, series, format, leastMaximum }) {
           stacked: true, beginAtZero: true, suggestedMax: leastMaximum, grid: { color: colour("--line") },
           ticks: { color: text, maxTicksLimit: 5, precision: 0, callback: format },
         },
-        share: { display: false, min: 0, max: 100 },
+        share: { axis: "y", display: false, min: 0, max: 100 },
       },
     },
   };

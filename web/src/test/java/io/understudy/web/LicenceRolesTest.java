@@ -14,6 +14,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
@@ -114,6 +117,33 @@ class LicenceRolesTest {
         assertEquals(
                 expected ? 1 : 0,
                 succeeded(server.send(client.apply("/licences/accounts"))).get("total").asInt());
+    }
+
+    @Test
+    void theDashboardListsOnlyTheCallersEntitlementsThatExpireSoon() throws Exception {
+        for (int days : new int[] {-30, 10, 90}) {
+            String ends = LocalDate.now(ZoneOffset.UTC).plusDays(days).toString();
+            succeeded(
+                    server.post(
+                            "/licences/accounts/" + account + "/entitlements",
+                            JSON.writeValueAsString(
+                                    Map.of(
+                                            "name",
+                                            "ends" + days,
+                                            "product",
+                                            "Router",
+                                            "count",
+                                            1,
+                                            "ends",
+                                            ends))));
+        }
+        Client client = newToken("monitor");
+        assertEquals(0, succeeded(server.send(client.apply("/dashboard/licences"))).size());
+        succeeded(grant("token:monitor"));
+        assertEquals(
+                List.of("ends10"),
+                succeeded(server.send(client.apply("/dashboard/licences")))
+                        .findValuesAsText("name"));
     }
 
     @Test

@@ -28,6 +28,10 @@ class LoginPagesTest {
         try (RadiusFixture radius = SampleCampus.start(data.resolve("run"));
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
+            ConsoleUser user = new ConsoleUser(console.server(), browser);
+            user.sees("#dashboard-logins", "0 accepted, 2 rejected");
+            assertEquals(2, user.count("#dashboard-logins > div > table tbody tr"), "reasons");
+            assertEquals(60, user.count("#dashboard-logins details tbody tr"), "minutes");
             browser.click("#logins");
             browser.until("document.body?.innerText.includes('Active sessions: 3')");
             assertEquals(

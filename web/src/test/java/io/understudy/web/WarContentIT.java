@@ -1,6 +1,7 @@
 package io.understudy.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -47,6 +48,14 @@ class WarContentIT {
             assertEquals(1, count, module + " in " + libraries());
         }
         assertTrue(libraries().stream().anyMatch(name -> name.startsWith("postgresql-")));
+    }
+
+    @Test
+    void carriesTheChartLibraryWithItsLicence() throws IOException {
+        try (ZipFile war = new ZipFile("target/understudy.war")) {
+            assertNotNull(war.getEntry("vendor/chart.umd.min.js"));
+            assertNotNull(war.getEntry("vendor/LICENSE.md"));
+        }
     }
 
     @Test

@@ -135,6 +135,9 @@ class RestoreWorkTest {
         assertThrows(EngineException.class, () -> restore.load(part, cold, folder, SET, Word.NONE));
         CopySetView.Drill drill = folder.drill(cold.instance(), cold.name(), SET).orElseThrow();
         assertFalse(drill.passed());
+        assertEquals(
+                List.of(cold.name() + " " + SET.text() + ": " + drill.problem()),
+                node.verifications);
 
         part.stop();
         folder.delete(cold.instance(), cold.name(), SET);

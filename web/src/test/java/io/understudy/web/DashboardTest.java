@@ -1,0 +1,135 @@
+package io.understudy.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
+import io.understudy.core.view.ClusterView;
+import io.understudy.web.browser.Browser;
+import io.understudy.web.node.Pair;
+import io.understudy.web.node.RememberingNode;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The dashboard and the availability report, over HTTP and in a real browser. */
+class DashboardTest {
+
+    private static final InstanceName NMS = InstanceName.of("nms");
+    private static final NodeName ALPHA = NodeName.of("alpha");
+
+    @TempDir private Path data;
+
+    /** Records 100 s from noon of 15 January, of which the last 10 are an ongoing outage. */
+    private static void recordHistory(RememberingNode node, String problem) {
+        node.members = Pair.members("HEARD");
+        node.groups = Pair.group(Pair.instance("nms", "alpha", "GOOD", "normal"));
+        for (int second = 0; second <= 100; second++) {
+            node.historyTime = Instant.parse("2026-01-15T12:00:00Z").plusSeconds(second);
+            if (second < 90) {
+                node.availability.served(NMS, ALPHA);
+            } else {
+                node.availability.unserved(NMS, "NO_MAJORITY", Duration.ZERO);
+            }
+        }
+        ClusterView view = node.view();
+        node.availability.sampleLag(view);
+        node.availability.verified(Optional.of(NMS), "tickets 7", Optional.of(problem));
+    }
+
+    private RestServer server() throws Exception {
+        return new RestServer(Files.writeString(data.resolve("token"), RestServer.TOKEN));
+    }
+
+    @Test
+    void theExportHasUptimeOutagesAndVerificationsInTheTimeZoneAndNoFormula() throws Exception {
+        try (RestServer server = server()) {
+            recordHistory(server.node, "=1+1");
+            String csv =
+                    server.send(
+                                    server.operator("/availability?month=2026-01&zone=Asia/Tokyo")
+                                            .header("Accept", "text/csv"))
+                            .body();
+            String period = "2026-01-01T00:00:00+09:00,2026-01-15T21:01:40+09:00";
+            assertEquals(
+                    List.of(
+                            "total,," + period + ",90.0,90.000,10.000,1285200.000,,,,,,,",
+                            "uptime,nms," + period + ",90.0,90.000,10.000,1285200.000,,,,,,,",
+                            "outage,nms,2026-01-15T21:01:30+09:00,,,,10.000,,NO_MAJORITY,,,,,,",
+                            "verification,nms,2026-01-15T21:01:40+09:00,,,,,,,,,alpha,tickets 7,FAILED,'=1+1"),
+                    csv.replace("\"", "").lines().skip(1).toList());
+        }
+    }
+
+    @Test
+    void listsAreLimitedAndWrongParametersAreNamed() throws Exception {
+        try (RestServer server = server()) {
+            recordHistory(server.node, "damaged");
+            ObjectMapper json = new ObjectMapper();
+            JsonNode report = json.readTree(server.get("/availability?limit=0").body());
+            assertEquals(0, report.get("outages").size());
+            assertEquals(1, report.get("outageCount").asInt());
+            JsonNode lag = json.readTree(server.get("/dashboard/replication-lag").body());
+            assertEquals("null 0", lag.at("/58/bytes") + " " + lag.at("/59/bytes"));
+            for (String query : List.of("month=2026-13", "month=", "zone=Mars", "limit=1001")) {
+                HttpResponse<String> answer = server.get("/availability?" + query);
+                assertEquals(400, answer.statusCode(), query);
+                assertTrue(
+                        answer.body().contains(query.substring(0, query.indexOf('='))),
+                        answer.body());
+            }
+            assertEquals(401, server.send(server.request("/availability")).statusCode());
+        }
+    }
+
+    @Test
+    @Tag("servers")
+    @Tag("full")
+    void thePagesShowAnOngoingOutageAndCallTheRestUnknown() throws Exception {
+        try (OpenConsole console = OpenConsole.in(data)) {
+            Browser browser = console.browser();
+            ConsoleUser user = new ConsoleUser(console.server(), browser);
+            recordHistory(console.server().node, ConsoleUser.MARKUP);
+            console.server().node.happens("RECOVER");
+            user.signInAsViewer();
+            user.visit("index.html");
+            user.sees("#dashboard-health", "tickets");
+            user.sees("#dashboard-availability", "90 %");
+            user.sees("#dashboard-availability", "The rest is unknown");
+            user.sees("#dashboard-availability", "Ongoing");
+            user.sees("#dashboard-replication", "In sync");
+            user.sees("#dashboard-expiry", "Days left: 12");
+            user.sees("#dashboard-backups", "Cluster backup");
+            user.sees("#dashboard-events", "nms");
+            browser.until("window.Chart && Object.keys(Chart.instances).length === 2");
+            assertEquals(
+                    0, user.count("#dashboard-logins:not([hidden]), .dash-panel [data-key=error]"));
+            browser.look("dashboard");
+
+            console.server().node.members = Pair.members("SILENT");
+            browser.language("zh-CN");
+            user.sees("#dashboard-health", "节点不可达");
+            browser.look("dashboard-zh-CN");
+            browser.language("en");
+
+            user.visit("availability.html?month=2026-01");
+            user.sees("#report-outages", "No quorum");
+            user.sees("#report-verifications", ConsoleUser.MARKUP);
+            browser.look("availability");
+            assertTrue(user.download("#report-csv").contains("NO_MAJORITY"));
+            user.visit("availability.html?month=2025-12");
+            user.sees("#report-summary .dash-figures", "Unknown");
+            user.sees("#report-outages", "no records");
+        }
+    }
+}
