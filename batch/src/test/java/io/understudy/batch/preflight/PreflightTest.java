@@ -170,7 +170,8 @@ class PreflightTest {
             assertEquals("FAILED", ports.result());
             assertTrue(
                     ports.mend()
-                            .startsWith("Let alpha connect to TCP port " + transfer + " of beta"),
+                            .startsWith(
+                                    "Allow alpha to connect to TCP port " + transfer + " of beta"),
                     ports::mend);
         }
     }
@@ -213,7 +214,9 @@ class PreflightTest {
             assertNotNull(refusing);
             Check databases = named(onAlpha.look(instance(CopyPlan.Mode.STANDBY)), "DATABASES");
             assertEquals("FAILED", databases.result());
-            assertEquals("Let beta reach nms_db: no such role. Make it.", databases.mend());
+            assertEquals(
+                    "Make sure that beta can connect to nms_db: no such role. Make it.",
+                    databases.mend());
         }
     }
 

@@ -156,7 +156,7 @@ class VolumeIT {
                     "hanging disk of the standby's database",
                     disk,
                     LoopDisk::freeze,
-                    hung -> assertSaid("does not end; look at the disk"),
+                    hung -> assertSaid("does not end; check the disk"),
                     thawed -> {
                         load.awaitWritesAfter(System.nanoTime(), LIMIT);
                         report("hanging disk of the standby's database", load, struck);

@@ -42,7 +42,7 @@ class DatabaseNoticesTest {
                 groups("alpha, beta", "continue", "max_connections: 300, work_mem: 9MB");
         List<Sentence> notices = DatabaseNotices.of(before, after);
         assertEquals(1, notices.size());
-        assertTrue(notices.get(0).text().startsWith("Database nms: max_connections counts"));
+        assertTrue(notices.get(0).text().startsWith("Database nms: max_connections takes effect"));
         assertEquals(1, DatabaseNotices.of(after, before).size());
         assertEquals(List.of(), DatabaseNotices.of(after, after));
         assertEquals(List.of(), DatabaseNotices.of(List.of(), after));
