@@ -172,10 +172,10 @@ class EventStreamTest {
         server.node.happens("LEASE_LOST");
         HttpResponse<String> korean =
                 server.send(
-                        server.operator("/events?text=%EC%9E%84%EB%8C%80")
+                        server.operator("/events?text=%EB%A6%AC%EC%8A%A4")
                                 .header("Accept-Language", "ko"));
         assertTrue(korean.body().contains("LEASE_LOST"), korean.body());
-        assertEquals("[]", server.get("/events?text=%EC%9E%84%EB%8C%80").body());
+        assertEquals("[]", server.get("/events?text=%EB%A6%AC%EC%8A%A4").body());
         assertEquals(400, server.get("/events?text=x&wait=5").statusCode());
     }
 

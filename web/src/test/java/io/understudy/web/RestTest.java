@@ -346,9 +346,9 @@ class RestTest {
         assertEquals("is missing", problem.at("/problems/0/problem").asText());
         JsonNode own = problem.get("translated");
         assertEquals("instances", own.at("/problems/0/field").asText(), own::toString);
-        assertEquals("빠져 있습니다", own.at("/problems/0/problem").asText());
-        assertTrue(own.at("/detail").asText().endsWith("빠져 있습니다"), own::toString);
-        assertEquals("구성이 규칙에 어긋납니다", own.get("title").asText());
+        assertEquals("누락되었습니다", own.at("/problems/0/problem").asText());
+        assertTrue(own.at("/detail").asText().endsWith("누락되었습니다"), own::toString);
+        assertEquals("구성이 올바르지 않습니다", own.get("title").asText());
         JsonNode english = JSON.readTree(server.put("/configuration", "nodes: [alpha]").body());
         assertFalse(english.has("translated"), english::toString);
     }
