@@ -52,7 +52,7 @@ class CertificateCommandsTest {
         String shown = terminal.out().replaceAll(" +", " ");
         assertTrue(shown.startsWith("alpha 12 days left. Installed by an operator.\n"), shown);
         assertTrue(shown.contains("\n Names alpha, 10.77.0.1\n"), shown);
-        assertTrue(shown.endsWith("beta There is none yet.\n no answer\n"), shown);
+        assertTrue(shown.endsWith("beta No certificate yet.\n no answer\n"), shown);
     }
 
     @Test
@@ -68,8 +68,8 @@ class CertificateCommandsTest {
         assertEquals(ExitCode.FAILED, terminal.run(install));
         assertTrue(node.calls().get(0).contains("CERTIFICATE\\nKEY\\n"), node.calls().get(0));
         assertTrue(terminal.out().contains("Done on alpha."), terminal.out());
-        assertTrue(terminal.out().contains("beta did not take it: no answer."), terminal.out());
-        assertTrue(terminal.out().contains("not count for: 10.77.0.100, fd00::1."), terminal.out());
+        assertTrue(terminal.out().contains("Not installed on beta: no answer."), terminal.out());
+        assertTrue(terminal.out().contains("not valid for: 10.77.0.100, fd00::1."), terminal.out());
         String missing = directory.resolve("none").toString();
         assertEquals(ExitCode.USAGE, terminal.run("certificates", "install", missing));
         assertEquals(1, node.calls().size());

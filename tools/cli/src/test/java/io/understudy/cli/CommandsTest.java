@@ -96,8 +96,8 @@ class CommandsTest {
         }
         Terminal user = user(Locale.ROOT);
         assertEquals(ExitCode.DONE, user.run("status"), user.err());
-        assertTrue(user.out().contains("Stopped by hand"), user.out());
-        assertTrue(user.out().contains("does not vote yet"), user.out());
+        assertTrue(user.out().contains("Stopped manually"), user.out());
+        assertTrue(user.out().contains("not voting yet"), user.out());
         assertTrue(user.out().contains("10.77.0.4         Removed "), user.out());
         assertFalse(user.out().contains("101.3 %"), "only where asked for");
     }
@@ -112,7 +112,7 @@ class CommandsTest {
                                 "(\"critical\":true,\"condition\":)\"RUNNING\"", "$1\"FAILED\""));
         assertEquals(ExitCode.DONE, terminal.run("status"), terminal.err());
         assertTrue(terminal.out().contains("Instance nms: FAILED on alpha"), terminal.out());
-        assertFalse(terminal.out().contains("nms: served by alpha"), terminal.out());
+        assertFalse(terminal.out().contains("nms: active on alpha"), terminal.out());
     }
 
     @Test
@@ -133,7 +133,7 @@ class CommandsTest {
         String with = cluster();
         node.answers("GET /api/v1/cluster", 200, with);
         node.answers("GET /api/v1/cluster", 200, with.replace("\"SYNCHRONOUS\"", "\"NONE\""));
-        String said = "everything acknowledged is on";
+        String said = "all committed data is on";
         terminal.run("status");
         assertTrue(terminal.out().contains(said), terminal.out());
         Terminal second = user(Locale.ROOT);
@@ -240,7 +240,7 @@ class CommandsTest {
         assertEquals(
                 ExitCode.DONE, terminal.run("failover", "nms", "--peer-is-off"), terminal::err);
         assertTrue(terminal.out().contains("beta accepted since 2026-06-1"), terminal.out());
-        assertTrue(terminal.out().contains("a split"), terminal.out());
+        assertTrue(terminal.out().contains("(split brain)"), terminal.out());
         assertTrue(node.calls().get(1).contains("\"peerIsOff\" : true"));
     }
 
@@ -276,7 +276,7 @@ class CommandsTest {
     @Test
     void storeResetAsksNobodyAndSaysThatNothingIsToBeDone() {
         assertEquals(ExitCode.DONE, terminal.run("store", "reset"), terminal.err());
-        assertTrue(terminal.out().startsWith("Nothing needs to be reset"), terminal.out());
+        assertTrue(terminal.out().startsWith("No reset is needed"), terminal.out());
         assertEquals(ExitCode.DONE, terminal.run("store", "reset", "--yes", "--json"));
         assertTrue(terminal.out().contains("\"reset\" : false"), terminal.out());
         assertEquals(List.of(), node.calls());
@@ -285,7 +285,7 @@ class CommandsTest {
     @Test
     void standInSaysThatTwoVotersAreEnough() {
         assertEquals(ExitCode.DONE, terminal.run("stand-in", "--config", "node.yaml"));
-        assertTrue(terminal.out().contains("any two of the three voters"), terminal.out());
+        assertTrue(terminal.out().contains("any two of the three voting members"), terminal.out());
         assertEquals(ExitCode.DONE, terminal.run("stand-in", "--config", "node.yaml", "--json"));
         assertTrue(terminal.out().contains("\"started\" : false"), terminal.out());
     }
@@ -308,14 +308,14 @@ class CommandsTest {
         int exit = terminal.run("explain", "nms", "--at", "2026-11-20T10:19:30Z");
         assertEquals(ExitCode.DONE, exit, terminal.err());
         assertEquals(1, terminal.out().lines().count(), terminal.out());
-        assertTrue(terminal.out().startsWith("6 decisions were recorded by version 0.1"));
+        assertTrue(terminal.out().startsWith("6 decisions were skipped: version 0.1"));
     }
 
     @Test
     void aVoterIsReadmitted() {
         node.answers("POST /api/v1/instances/nms/readmit", 200, "{\"instance\":\"nms\"}");
         assertEquals(ExitCode.DONE, terminal.run("readmit", "nms"), terminal.err());
-        assertTrue(terminal.out().contains("votes again on nms"), terminal.out());
+        assertTrue(terminal.out().contains("votes on nms again"), terminal.out());
     }
 
     @Test
@@ -327,14 +327,14 @@ class CommandsTest {
                         + "[{\"group\":\"campus\",\"nodes\":[\"beta\"]}]}");
         assertEquals(
                 ExitCode.DONE, terminal.run("node", "remove", "alpha", "--force"), terminal.err());
-        assertTrue(terminal.out().contains("campus stands alone on beta"), terminal.out());
-        assertTrue(terminal.out().contains("stays empty"), terminal.out());
+        assertTrue(terminal.out().contains("campus runs standalone on beta"), terminal.out());
+        assertTrue(terminal.out().contains("vote of alpha is now missing"), terminal.out());
         node.answers(
                 "POST /api/v1/members/alpha/admit",
                 200,
                 "{\"node\":\"alpha\",\"removed\":false,\"votes\":true,\"groups\":[]}");
         assertEquals(ExitCode.DONE, terminal.run("node", "admit", "alpha"), terminal.err());
-        assertTrue(terminal.out().contains("may take part again"), terminal.out());
+        assertTrue(terminal.out().contains("alpha can rejoin"), terminal.out());
         assertEquals(ExitCode.USAGE, terminal.run("node"), terminal.err());
     }
 
@@ -388,7 +388,7 @@ class CommandsTest {
                 .answers(APPLY + true, 200, "{\"version\":\"2.4\",\"differences\":[\"~ x\"]}")
                 .answers(APPLY + false, 200, "{\"version\":\"2.5\",\"differences\":[\"~ x\"]}");
         assertEquals(ExitCode.DONE, terminal.run("apply", "--previous"), terminal.err());
-        assertTrue(terminal.out().contains("Version 2.3, applied by Li"), terminal.out());
+        assertTrue(terminal.out().contains("to version 2.3, applied by Li"), terminal.out());
         assertEquals(APPLY + false + " group: old", node.calls().get(2));
     }
 
@@ -403,7 +403,7 @@ class CommandsTest {
                         + " a number\",\"mend\":\"write a name\"}]}");
         assertEquals(ExitCode.FAILED, terminal.run("apply", "-f", file.toString()));
         assertEquals("  group is a number: write a name", terminal.errors().get(1));
-        assertTrue(terminal.errors().get(2).contains("as the lines above say"), terminal.err());
+        assertTrue(terminal.errors().get(2).contains("the errors listed above"), terminal.err());
     }
 
     @Test
@@ -443,7 +443,7 @@ class CommandsTest {
             assertEquals(
                     "understudy: The node "
                             + url
-                            + " does not answer (the connection was broken off).",
+                            + " does not respond (the connection was interrupted).",
                     terminal.errors().get(0));
 
             // A question goes on to the next node; a change might be made twice.
@@ -486,7 +486,7 @@ class CommandsTest {
                 ExitCode.DONE,
                 terminal.run("hold", "nms", "--for", "2h", "--reason", "disk"),
                 terminal.err());
-        assertTrue(terminal.out().contains("nms is held for maintenance until"), terminal.out());
+        assertTrue(terminal.out().contains("nms is in maintenance mode until"), terminal.out());
         assertEquals(ExitCode.DONE, terminal.run("release", "nms"), terminal.err());
         int calls = node.calls().size();
         assertEquals(ExitCode.USAGE, terminal.run("hold", "nms", "--for", "2h"));

@@ -48,8 +48,8 @@ class NoticeCommandsTest {
                         + "{\"name\":\"noc\",\"failures\":3,\"problem\":\"no\",\"lost\":0},"
                         + "{\"name\":\"duty\",\"reached\":\"03:12\",\"failures\":0,\"lost\":0}]}");
         assertEquals(0, terminal.run("notices", "show"), terminal.err());
-        assertTrue(terminal.out().contains("noc: not reached 3 times in a row: no"));
-        assertTrue(terminal.out().contains("duty: last reached 03:12"));
+        assertTrue(terminal.out().contains("noc: delivery failed 3 times in a row: no"));
+        assertTrue(terminal.out().contains("duty: last delivery 03:12"));
     }
 
     @Test
@@ -60,7 +60,7 @@ class NoticeCommandsTest {
                 "[{\"node\":\"alpha\",\"arrived\":true,\"millis\":12},"
                         + "{\"node\":\"beta\",\"arrived\":false,\"millis\":0,\"problem\":\"no\"}]");
         assertEquals(ExitCode.FAILED, terminal.run("notices", "test", "noc"), terminal.err());
-        assertTrue(terminal.out().contains("From beta it does not arrive: no"), terminal.out());
+        assertTrue(terminal.out().contains("Delivery from beta failed: no"), terminal.out());
     }
 
     @Test

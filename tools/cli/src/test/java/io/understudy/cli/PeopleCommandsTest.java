@@ -70,7 +70,7 @@ class PeopleCommandsTest {
         assertEquals("王小明 operator", terminal.out().strip().replaceAll(" +", " "));
         node.answers("GET /api/v1/people/tokens", 200, "[]");
         assertEquals(0, terminal.run("people", "token", "list"), terminal.err());
-        assertEquals("No program has a token.", terminal.out().strip());
+        assertEquals("There are no API tokens.", terminal.out().strip());
     }
 
     @Test
@@ -85,7 +85,7 @@ class PeopleCommandsTest {
         assertEquals(0, terminal.run("audit", "--who", "li.wei", "--limit", "2"), terminal.err());
         String lines = terminal.out();
         assertTrue(lines.indexOf("POST a") < lines.indexOf("POST b  DONE ×2"), lines);
-        assertTrue(lines.contains("beta does not answer"), lines);
+        assertTrue(lines.contains("beta does not respond"), lines);
         node.answers("GET /api/v1/audit?limit=50", 200, "\ufeff\"time\"\r\n");
         assertEquals(0, terminal.run("audit", "--csv"), terminal.err());
         assertEquals("\ufeff\"time\"\r\n", terminal.out());
@@ -137,6 +137,6 @@ class PeopleCommandsTest {
         typed("guessed\n");
         assertEquals(
                 ExitCode.FAILED, terminal.run("people", "directory", "try", "ann", "--password"));
-        assertTrue(terminal.out().contains("The password is wrong: locked"), terminal.out());
+        assertTrue(terminal.out().contains("The password was rejected: locked"), terminal.out());
     }
 }

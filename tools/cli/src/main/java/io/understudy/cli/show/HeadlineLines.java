@@ -124,6 +124,7 @@ public final class HeadlineLines {
                             + headline.instance()
                             + " "
                             + headline.next().values().get("service");
+            case "FALLBACK" -> "understudy failback " + headline.instance();
             default ->
                     "understudy "
                             + headline.remedy().toLowerCase(Locale.ROOT)

@@ -75,7 +75,7 @@ class ServiceActCommandTest {
         isSeen("STARTING", 5);
         isSeen("RUNNING", 5);
         assertEquals(ExitCode.DONE, run("start"), terminal.err());
-        assertTrue(terminal.out().contains("web of nms runs, after"), terminal.out());
+        assertTrue(terminal.out().contains("web of nms is running (took"), terminal.out());
         assertEquals(4, node.calls().size(), node.calls()::toString);
     }
 
@@ -83,7 +83,7 @@ class ServiceActCommandTest {
     void aStartThatFailsEndsWithItsReason() {
         isSeen("FAILED", 0);
         assertEquals(ExitCode.FAILED, run("start"));
-        assertTrue(terminal.err().contains("web of nms does not work: exit 1"), terminal.err());
+        assertTrue(terminal.err().contains("web of nms has failed: exit 1"), terminal.err());
     }
 
     @Test

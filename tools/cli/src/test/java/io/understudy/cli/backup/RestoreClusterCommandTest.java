@@ -157,7 +157,7 @@ class RestoreClusterCommandTest {
                 new ServerSocket(port + 1, 1, InetAddress.getByName("127.85.7.2"))) {
             assertEquals(1, run(terminal, "restore", "--no-start"), beta.toString());
         }
-        assertTrue(terminal.err().contains("its node beta answers"), terminal.err());
+        assertTrue(terminal.err().contains("its node beta responds"), terminal.err());
         assertFalse(Files.exists(directory.resolve("alpha")));
     }
 

@@ -73,17 +73,17 @@ class CopyPagesTest {
         String flat = user.out().replaceAll("\\s+", " ");
         for (String said :
                 List.of(
-                        "alpha Backs up by schedule; serves the instance",
-                        "beta Restores what comes in",
+                        "alpha Automatic backup; active node",
+                        "beta Automatic restore",
                         "perf_db 12 h 3 min",
                         "vlan_db 36 h 3 min",
-                        "That is older than late-after allows.",
-                        "beta holds changes of its own",
+                        "This exceeds the late-after limit.",
+                        "beta has local changes",
                         "understudy restore run nms vlan_db --replace-own",
                         "Table port has 11 rows in place of 12.",
                         "EVERYTHING",
                         "live_db nothing",
-                        "Its newest set is older than late-after allows.",
+                        "The latest backup set is older than the late-after limit.",
                         "Dumping on beta 45 % 21.3 MiB/s 1 min 5 s",
                         "vlan_db: No space. -> Make room on beta.")) {
             assertTrue(flat.contains(said), said + " is missing in\n" + user.out());
@@ -99,7 +99,7 @@ class CopyPagesTest {
                         + "{\"instances\":[{\"name\":\"nms\",\"copies\":true}]}]}");
         Terminal user = user(Locale.ROOT);
         assertEquals(ExitCode.DONE, user.run("backup", "status"), user.err());
-        assertTrue(user.out().contains("Copies of nms"), user.out());
+        assertTrue(user.out().contains("Backups of nms"), user.out());
         assertEquals(2, node.calls().size(), node.calls().toString());
         assertEquals(ExitCode.DONE, user.run("backup", "status", "--json"), user.err());
         assertEquals(1, new ObjectMapper().readTree(user.out()).size(), "one instance in a list");

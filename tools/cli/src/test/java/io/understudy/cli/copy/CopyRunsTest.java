@@ -100,7 +100,7 @@ class CopyRunsTest {
     void whatLastsLongerThanTheWaitIsStillInProgress() {
         node.answers(BEGIN, 202, DUMPING).answers(LOOK, 200, DUMPING);
         assertEquals(ExitCode.IN_PROGRESS, user.run("backup", "run", "nms", "--wait", "10ms"));
-        assertTrue(user.out().contains("goes on as run r-17"), user.out());
+        assertTrue(user.out().contains("continues as run r-17"), user.out());
         assertEquals(
                 ExitCode.IN_PROGRESS,
                 user.run("backup", "drill", "nms", "--wait", "10ms", "--json"));
@@ -122,7 +122,7 @@ class CopyRunsTest {
                         "understudy: Backup (nms): 1 of 2 databases failed.",
                         "  vlan_db: The disk is full.",
                         "    -> Make room on beta.",
-                        "  -> Mend what is named, then say the same again for: vlan_db"),
+                        "  -> Fix the errors shown, then repeat the command for: vlan_db"),
                 user.errors());
     }
 
@@ -130,7 +130,7 @@ class CopyRunsTest {
     void aRunIsStopped() {
         node.answers("DELETE " + BASE + "/runs/r-17", 200, DUMPING);
         assertEquals(ExitCode.DONE, user.run("backup", "stop", "nms", "r-17"), user.err());
-        assertTrue(user.out().contains("Run r-17 of nms is being stopped."), user.out());
+        assertTrue(user.out().contains("Stopping run r-17 of nms."), user.out());
     }
 
     @Test
@@ -140,10 +140,10 @@ class CopyRunsTest {
         assertEquals(ExitCode.DONE, ended, user.err());
         for (String said :
                 List.of(
-                        "On beta are replaced:",
-                        "perf_db: by its data of ",
-                        "The perf_db_previous that is there now is deleted.",
-                        "is then only in vlan_db_previous.")) {
+                        "These databases on beta will be replaced:",
+                        "perf_db: with its backup of ",
+                        "The existing perf_db_previous will be deleted.",
+                        "will remain only in\n    vlan_db_previous.")) {
             assertTrue(user.out().contains(said), said + " is missing in\n" + user.out());
         }
         user.out().lines().forEach(line -> assertTrue(Columns.width(line) <= 80, line));
@@ -157,11 +157,11 @@ class CopyRunsTest {
             delimiter = '|',
             textBlock =
                     """
-                    beta  | alpha | restore run nms                       | changes of its own
-                    beta  | alpha | restore run nms perf_db               | Without a terminal
-                    beta  | alpha | restore run nms ead --yes             | beta keeps no set of ead.
-                    beta  | alpha | restore run nms --set gone --yes      | beta keeps no set gone of nms.
-                    alpha | alpha | restore run nms perf_db --yes         | alpha serves nms
+                    beta  | alpha | restore run nms                       | have local changes
+                    beta  | alpha | restore run nms perf_db               | there is no terminal
+                    beta  | alpha | restore run nms ead --yes             | beta has no backup set of ead.
+                    beta  | alpha | restore run nms --set gone --yes      | beta has no backup set gone of nms.
+                    alpha | alpha | restore run nms perf_db --yes         | alpha is active for nms
                     """)
     void aRestoreThatMustNotBeIsNotBegun(String asked, String active, String line, String said) {
         standby(asked, active);
@@ -190,9 +190,9 @@ class CopyRunsTest {
                     backup run                      | INSTANCE is missing.
                     restore back nms                | DATABASE is missing.
                     backup stop nms                 | RUN is missing.
-                    backup run nms --wait soon      | "soon" is not a duration.
-                    backup drill nms --set          | The option --set lacks its value.
-                    preflight nms --new             | There is no option "--new" here.
+                    backup run nms --wait soon      | Invalid duration "soon".
+                    backup drill nms --set          | The option --set requires a value.
+                    preflight nms --new             | Unknown option "--new".
                     """)
     void wrongUsageIsSaid(String line, String said) {
         assertEquals(ExitCode.USAGE, user.run(line.split(" ")));

@@ -72,7 +72,7 @@ class ReplayCommandTest {
     void whatComesOutTheSameIsDone() throws IOException {
         int exit = terminal.run("replay", file("{\"scenario\":\"x\"}", decision()).toString());
         assertEquals(ExitCode.DONE, exit, terminal.err());
-        assertTrue(terminal.out().contains("1 decisions taken again: 1 the same, 0 different"));
+        assertTrue(terminal.out().contains("1 decisions replayed: 1 identical, 0 different"));
     }
 
     @Test
@@ -96,9 +96,9 @@ class ReplayCommandTest {
         assertEquals(ExitCode.DONE, exit, terminal.err());
         List<String> said = terminal.out().lines().toList();
         assertEquals(2, said.size(), terminal.out());
-        assertTrue(said.get(0).startsWith("6 decisions were recorded by version 0.1"), said.get(0));
+        assertTrue(said.get(0).startsWith("6 decisions were skipped: version 0.1"), said.get(0));
         assertEquals(
-                "1 decisions taken again: 1 the same, 0 different. Not taken again: 0 after a gap,"
+                "1 decisions replayed: 1 identical, 0 different. Skipped: 0 after a gap,"
                         + " 0 unreadable.",
                 said.get(1));
     }
@@ -107,14 +107,14 @@ class ReplayCommandTest {
     void aFileOfTheFirstVersionAloneIsNoFailure() throws IOException {
         int exit = terminal.run("replay", file(earlier()).toString());
         assertEquals(ExitCode.DONE, exit, terminal.err());
-        assertTrue(terminal.out().contains("recorded by version 0.1"), terminal.out());
+        assertTrue(terminal.out().contains("version 0.1 recorded them"), terminal.out());
     }
 
     @Test
     void whatIsNoDecisionIsRefused() throws IOException {
         assertEquals(ExitCode.FAILED, terminal.run("replay", file("no", "{}").toString()));
-        assertTrue(terminal.err().contains("holds no decision"), terminal.err());
+        assertTrue(terminal.err().contains("contains no decision"), terminal.err());
         assertEquals(ExitCode.FAILED, terminal.run("replay", "/nowhere/at/all"));
-        assertTrue(terminal.err().contains("cannot be read"), terminal.err());
+        assertTrue(terminal.err().contains("Cannot read the file"), terminal.err());
     }
 }

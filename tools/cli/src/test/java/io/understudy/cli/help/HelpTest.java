@@ -35,14 +35,14 @@ class HelpTest {
             delimiter = '|',
             textBlock =
                     """
-                    explode                      | There is no command or argument "explode".
-                    switchove nms                | There is no command or argument "switchove nms". Did you mean switchover?
-                    status --jsn                 | There is no option "--jsn" here. Did you mean --json?
+                    explode                      | Unknown command or argument "explode".
+                    switchove nms                | Unknown command or argument "switchove nms". Did you mean switchover?
+                    status --jsn                 | Unknown option "--jsn". Did you mean --json?
                     switchover                   | INSTANCE is missing.
-                    switchover nms --comment     | The option --comment lacks its value.
+                    switchover nms --comment     | The option --comment requires a value.
                     apply                        | --file is missing.
-                    status --url a --url b       | --url is given twice.
-                    events --after soon          | "soon" is no value for --after.
+                    status --url a --url b       | --url is specified more than once.
+                    events --after soon          | Invalid value "soon" for --after.
                     """)
     void whatIsWrongIsSaid(String arguments, String said) {
         assertEquals(ExitCode.USAGE, terminal.run(arguments.split(" ")));
@@ -52,10 +52,10 @@ class HelpTest {
 
     @ParameterizedTest
     @CsvSource({
-        "zh_CN,没有命令或参数“explode”。",
-        "zh_TW,沒有指令或參數「explode」。",
-        "ko,\"explode\"(이)라는 명령이나 인수는 없습니다.",
-        "ja,「explode」というコマンドや引数はありません。"
+        "zh_CN,未知的命令或参数“explode”。",
+        "zh_TW,未知的命令或參數「explode」。",
+        "ko,알 수 없는 명령 또는 인수: \"explode\".",
+        "ja,不明なコマンドまたは引数です：「explode」。"
     })
     void inTheUsersLanguage(String language, String said) {
         Terminal user = new Terminal(Map.of(), CommandTexts.locale(language));

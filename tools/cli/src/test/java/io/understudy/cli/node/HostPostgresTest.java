@@ -41,19 +41,19 @@ class HostPostgresTest {
     void namesWhatIsMissing() {
         String said = HostPostgres.look(directory.toString()).orElseThrow().sentence();
         assertTrue(said.startsWith("postgresql.directory has no program " + directory), said);
-        assertTrue(said.contains("install the server of PostgreSQL 18"), said);
+        assertTrue(said.contains("install the PostgreSQL 18 server"), said);
     }
 
     @Test
     void namesAnotherVersion() throws IOException {
         String said = look("17.5", "rwxr-xr-x").orElseThrow().sentence();
-        assertTrue(said.contains("which is PostgreSQL 17.5, and databases here are of"), said);
+        assertTrue(said.contains("which is PostgreSQL 17.5, but the databases here use PostgreSQL 18"), said);
     }
 
     @Test
     void namesTheAccountThatCannotRunIt() throws IOException {
         String said = look("18.7", "rw-r--r--").orElseThrow().sentence();
         assertTrue(said.contains("which the databases' account '"), said);
-        assertTrue(said.contains("let that account read and run all of the directory"), said);
+        assertTrue(said.contains("give that account read and execute permission"), said);
     }
 }

@@ -96,14 +96,14 @@ class HostClockTest {
     void anAnswerWithoutAGoodTimeIsRefusedAndNothingIsWritten(String flags, int stratum) {
         answer(Integer.decode(flags), stratum, 0);
         assertEquals(ExitCode.FAILED, setup(address));
-        assertTrue(terminal.err().contains("no time that can be relied on"), terminal.err());
+        assertTrue(terminal.err().contains("its time is not reliable"), terminal.err());
         assertFalse(Files.exists(root.resolve("alpha")));
     }
 
     @Test
     void aSilentServerIsNotWaitedForEverAndNothingIsWritten() {
         assertEquals(ExitCode.UNREACHABLE, setup(address));
-        assertTrue(terminal.err().contains(address + " does not answer"), terminal.err());
+        assertTrue(terminal.err().contains(address + " does not respond"), terminal.err());
         assertFalse(Files.exists(root.resolve("alpha")));
     }
 
@@ -121,7 +121,7 @@ class HostClockTest {
     @CsvSource({
         "chronyd, runs on this host: chronyd",
         "systemd-timesyn, runs on this host: systemd-timesyncd",
-        "sshd, No time service is seen"
+        "sshd, No time service was found"
     })
     void withoutAServerTheHostsTimeServiceIsLookedFor(String process, String told)
             throws IOException {

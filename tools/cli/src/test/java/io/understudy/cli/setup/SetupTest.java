@@ -75,10 +75,10 @@ class SetupTest {
                     ExitCode.DONE,
                     other.run("join", code, "--no-start", "--name", member, to),
                     other::err);
-            assertTrue(other.out().contains("This host is " + member + " of campus now."));
+            assertTrue(other.out().contains("This host has joined campus as " + member + "."));
             assertEquals(
                     ExitCode.FAILED, other.run("join", code, "--no-start", "--name", member, to));
-            assertTrue(other.err().contains("is a member already"), other.err());
+            assertTrue(other.err().contains("is already a member"), other.err());
         }
         assertEquals(ExitCode.DONE, waiting.get(20, TimeUnit.SECONDS), first::err);
         assertEquals(
@@ -210,8 +210,8 @@ class SetupTest {
         assertEquals(
                 ExitCode.USAGE,
                 terminal.run(setup("--address=10.250.250.250", "--role=king", "--virtual=x")));
-        assertTrue(terminal.err().contains("--address: This host does not have it."));
-        assertTrue(terminal.err().contains("--role: Write primary or secondary."));
+        assertTrue(terminal.err().contains("--address: This host does not have that address."));
+        assertTrue(terminal.err().contains("--role: Enter primary or secondary."));
         assertTrue(terminal.err().contains("--virtual: "));
         assertFalse(Files.exists(root.resolve("alpha")));
     }
@@ -221,7 +221,7 @@ class SetupTest {
         Terminal terminal = terminal();
         String to = "--directory=" + root;
         assertEquals(ExitCode.USAGE, terminal.run("join", "196G-00FJ-MX6X-9EDD-1RDQ", to));
-        assertTrue(terminal.err().contains("mistyped"), terminal.err());
+        assertTrue(terminal.err().contains("Invalid join code"), terminal.err());
     }
 
     @Test
@@ -241,7 +241,7 @@ class SetupTest {
                 Map.of("name", "3", "role", "then"),
                 interview.ask(List.of(number, next), Map.of()));
         assertTrue(terminal.out().contains("Digits."));
-        assertTrue(terminal.out().contains("This is needed."));
+        assertTrue(terminal.out().contains("A value is required."));
         assertThrows(
                 Failure.class,
                 () -> new Interview(terminal.console(), typed("")).ask(List.of(next), Map.of()));

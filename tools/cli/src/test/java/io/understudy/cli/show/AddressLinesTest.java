@@ -47,18 +47,18 @@ class AddressLinesTest {
     @Test
     void whereItIsAndWhoReachesIt() throws Exception {
         assertEquals(
-                "Address 10.77.0.100/24 dev eth0 on alpha for 12.0 s: reached (beta, 23 ms)",
+                "Address 10.77.0.100/24 dev eth0 on alpha for 12.0 s: reachable (beta, 23 ms)",
                 shown(
                         state(
                                 "CONFIRMED",
                                 ", \"by\": \"beta\", \"mac\": \"02:00:00:00:00:01\","
                                         + " \"confirmedAfterMillis\": 23")));
         assertEquals(
-                "Address 10.77.0.100/24 dev eth0 on alpha for 12.0 s: found elsewhere (witness,"
+                "Address 10.77.0.100/24 dev eth0 on alpha for 12.0 s: on another host (witness,"
                         + " 02:00:00:00:00:02)",
                 shown(state("ELSEWHERE", ", \"by\": \"witness\", \"mac\": \"02:00:00:00:00:02\"")));
         assertEquals(
-                "Address 10.77.0.100/24 dev eth0 on alpha for 12.0 s: nobody could confirm it"
+                "Address 10.77.0.100/24 dev eth0 on alpha for 12.0 s: could not be confirmed"
                         + " (witness: is not in the same subnet)",
                 shown(state("UNKNOWN", ", \"problem\": \"witness: is not in the same subnet\"")));
     }

@@ -103,7 +103,7 @@ class EventsCommandTest {
                         + "\"groups\":[{\"instances\":[{\"name\":\"nms\"}]}]}");
         assertEquals(ExitCode.USAGE, terminal.run("events", option, name), terminal.err());
         assertTrue(terminal.errors().get(0).contains("\"" + name + "\""), terminal.err());
-        assertEquals("  -> There is: " + known, terminal.errors().get(1));
+        assertEquals("  -> Valid values: " + known, terminal.errors().get(1));
     }
 
     @Test

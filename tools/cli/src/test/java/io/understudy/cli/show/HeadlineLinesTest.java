@@ -58,7 +58,7 @@ class HeadlineLinesTest {
                 "    understudy release nms",
                 lines(DOWN.formatted("WARN", "null", "nms is held.", "\"RELEASE\"")).get(3));
         assertEquals(
-                "    understudy fallback nms",
+                "    understudy failback nms",
                 lines(DOWN.formatted("AWAY", "null", "nms is away.", "\"FALLBACK\"")).get(3));
         assertEquals(
                 "  Next: Start it.",
@@ -68,7 +68,7 @@ class HeadlineLinesTest {
     @Test
     void whatIsWellTakesTwoLines() throws IOException {
         assertEquals(
-                List.of("alpha serves nms.", "Nothing needs to be done."),
+                List.of("alpha serves nms.", "No action is required."),
                 lines(DOWN.formatted("GOOD", "5", "alpha serves nms.", "null")));
     }
 
@@ -87,6 +87,6 @@ class HeadlineLinesTest {
         List<String> lines = lines(down, weak, well);
         assertEquals("one is DOWN.", lines.get(0));
         assertEquals("two has no standby.", lines.get(lines.size() - 1));
-        assertEquals(List.of("All 2 instances are well."), lines(well, well));
+        assertEquals(List.of("All 2 instances are healthy."), lines(well, well));
     }
 }

@@ -70,7 +70,7 @@ class InfoCommandTest {
         assertEquals(ExitCode.DONE, terminal.run("ha-info"), terminal.err());
         assertEquals(
                 List.of(
-                        "Node alpha runs and says of itself:",
+                        "Node alpha is running and reports:",
                         "",
                         "Base",
                         "  Server role:                    primary",
@@ -97,7 +97,7 @@ class InfoCommandTest {
                 "{\"starts\": 3, \"stopped\": true, \"ha\": %s, \"server\": null}"
                         .formatted(HA.formatted("false")));
         assertEquals(ExitCode.DONE, terminal.run("ha-info"), terminal.err());
-        assertTrue(terminal.out().startsWith("Node alpha does not run"), terminal.out());
+        assertTrue(terminal.out().startsWith("Node alpha is stopped"), terminal.out());
         List<String> lines = terminal.out().lines().map(String::stripTrailing).toList();
         assertEquals(
                 "  Last shutdown state:            PRIMARY_ACTIVE", lines.get(lines.size() - 1));

@@ -93,6 +93,6 @@ class MovesCommandTest {
         node.answers("GET /api/v1/instances/nms/moves", 200, "[]");
         Terminal terminal = terminal(Locale.ROOT);
         assertEquals(ExitCode.DONE, terminal.run("moves", "nms"));
-        assertTrue(terminal.out().contains("No moves are known."));
+        assertTrue(terminal.out().contains("No failovers, switchovers or failbacks are recorded."));
     }
 }

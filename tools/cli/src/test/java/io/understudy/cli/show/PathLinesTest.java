@@ -70,9 +70,9 @@ class PathLinesTest {
                                 + path("DIRECT", "fd00:1234:5678:9abc::2", "LOST", "")
                                 + "]");
         String all = String.join(" ", lines);
-        assertTrue(all.contains("Network 10.77.0.2 Lost 5.0 s"), all);
-        assertTrue(all.contains("Leases and clients need the other network"), all);
-        assertTrue(all.contains("The direct link is lost"), all);
+        assertTrue(all.contains("Network 10.77.0.2 Down 5.0 s"), all);
+        assertTrue(all.contains("Leases and clients need the main network"), all);
+        assertTrue(all.contains("The direct link is down"), all);
     }
 
     @Test

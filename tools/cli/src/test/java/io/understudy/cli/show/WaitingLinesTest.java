@@ -35,7 +35,7 @@ class WaitingLinesTest {
                                 + " \"web\", \"command\": \""
                                 + command
                                 + "\"}]}");
-        assertTrue(lines.get(0).contains("Service web on alpha runs as it was started"));
+        assertTrue(lines.get(0).contains("Service web on alpha still runs with its old settings"));
         assertEquals(command, lines.get(lines.size() - 1).strip());
     }
 

@@ -74,7 +74,7 @@ class SplitCommandsTest {
                    "problem": "damaged", "tables": []}]}
                 """);
         assertEquals(ExitCode.FAILED, terminal.run("split", "show", "7"));
-        assertTrue(terminal.out().contains("t: 3 only on the loser"), terminal.out());
+        assertTrue(terminal.out().contains("t: 3 only on the losing node"), terminal.out());
         assertTrue(terminal.out().contains("nms/b cannot be read: damaged"), terminal.out());
         assertFalse(terminal.out().contains("\b"));
     }
@@ -91,6 +91,6 @@ class SplitCommandsTest {
                 """);
         assertEquals(ExitCode.DONE, terminal.run("split", "list"), terminal.err());
         assertTrue(terminal.out().contains("nms/config: cold standby"), terminal.out());
-        assertTrue(terminal.out().contains("beta does not answer"), terminal.out());
+        assertTrue(terminal.out().contains("beta does not respond"), terminal.out());
     }
 }

@@ -54,7 +54,7 @@ class CommandTextsTest {
     @Test
     void argumentsAreTakenAsTheyAre() {
         assertEquals(
-                "What {1} 22080's answers is not what a node says.",
+                "Unexpected response from {1} 22080's.",
                 ENGLISH.text("client.strange", "{1} 22080's"));
     }
 

@@ -54,7 +54,7 @@ class TlsFailuresTest {
     @Test
     void anAuthorityIsUnknownUntilItIsKept() throws IOException {
         String url = "https://127.77.0.1:8443";
-        assertTrue(said(url, GOOD).contains("does not know: CN=Understudy demo"), said(url, GOOD));
+        assertTrue(said(url, GOOD).contains("does not trust: CN=Understudy demo"), said(url, GOOD));
         Authorities.keep(environment, chain.get(1));
         assertTrue(said(url, GOOD).contains("something else"), said(url, GOOD));
     }
@@ -63,7 +63,7 @@ class TlsFailuresTest {
     void whatIsTheMatterIsNamed() throws IOException {
         Authorities.keep(environment, chain.get(1));
         String other = said("https://10.77.0.1:8443", GOOD);
-        assertTrue(other.contains("is not for 10.77.0.1, but for"), other);
+        assertTrue(other.contains("is not valid for 10.77.0.1, only for"), other);
         String late = said("https://localhost:8443", GOOD.plus(Duration.ofDays(400)));
         assertTrue(late.contains("this host's clock shows 2028-04-04"), late);
         assertTrue(said("https://localhost", Instant.EPOCH).contains("shows 1970-01-01"));
