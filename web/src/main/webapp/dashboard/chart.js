@@ -42,7 +42,8 @@ function configuration({ type, labels, series, format, leastMaximum }) {
       datasets: series.map((one) => ({
         label: one.label, data: one.values, backgroundColor: colour(one.colour), borderColor: colour(one.colour),
         ...(type === "line" && { borderWidth: 2, pointRadius: 1.5 }),
-        ...(one.background && { yAxisID: "share", order: 1, grouped: false }),
+        ...(type === "bar" && !one.background && { maxBarThickness: 24 }),
+        ...(one.background && { yAxisID: "share", stack: "share", order: 1, grouped: false, barPercentage: 1, categoryPercentage: 1 }),
       })),
     },
     options: {
@@ -59,7 +60,7 @@ function configuration({ type, labels, series, format, leastMaximum }) {
           stacked: true, beginAtZero: true, suggestedMax: leastMaximum, grid: { color: colour("--line") },
           ticks: { color: text, maxTicksLimit: 5, precision: 0, callback: format },
         },
-        share: { axis: "y", display: false, min: 0, max: 100 },
+        share: { axis: "y", stacked: true, display: false, min: 0, max: 100 },
       },
     },
   };

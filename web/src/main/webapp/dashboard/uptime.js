@@ -73,15 +73,16 @@ export function summary({ total, outageCount, instances, missingNodes }) {
  * @returns {import("./chart.js").ChartData}
  */
 export function downtimeChart({ days }) {
-  /** @param {Uptime} uptime */
-  const unknown = ({ upMillis, downMillis, unknownMillis }) => 100 * unknownMillis / (upMillis + downMillis + unknownMillis || 1);
+  /** @param {"upMillis" | "unknownMillis"} part */
+  const shares = (part) => days.map(({ uptime }) => Math.floor(100 * uptime[part] / (uptime.upMillis + uptime.downMillis + uptime.unknownMillis)));
   return {
     type: "bar",
     description: t("availability.chart"),
     labels: days.map((day) => shortDate(day.date)),
     series: [
       { label: t("availability.down"), colour: "--alarm", values: days.map(({ uptime }) => uptime.percent === null ? null : uptime.downMillis / 1000) },
-      { label: t("availability.unknown"), colour: "--line", background: true, values: days.map((day) => Math.round(unknown(day.uptime))) },
+      { label: t("availability.up"), colour: "--good-ground", background: true, values: shares("upMillis") },
+      { label: t("availability.unknown"), colour: "--line", background: true, values: shares("unknownMillis") },
     ],
     format: (seconds) => span(seconds * 1000),
     leastMaximum: 10,

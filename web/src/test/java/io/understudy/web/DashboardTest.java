@@ -119,7 +119,6 @@ class DashboardTest {
             console.server().node.members = Pair.members("SILENT");
             browser.language("zh-CN");
             user.sees("#dashboard-health", "节点不可达");
-            browser.look("dashboard-zh-CN");
             browser.language("en");
 
             user.visit("availability.html?month=2026-01");
