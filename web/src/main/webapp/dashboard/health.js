@@ -67,8 +67,8 @@ function healthOf(part) {
  * @param {Instance} instance
  * @param {string} name
  */
-const title = (instance, name) => [h("strong", {}, name), " ",
-  h("a", { href: `instance.html?name=${encodeURIComponent(instance.name)}` }, instance.name)];
+const title = (instance, name) => [
+  h("a", { href: `instance.html?name=${encodeURIComponent(instance.name)}` }, instance.name), " / ", h("strong", {}, name)];
 
 /** @param {Cluster} cluster */
 export function healthTable(cluster) {
@@ -116,7 +116,9 @@ function replicaLag(instance, replica) {
     return { tone: "warn", text: t("dashboard.no-replica") };
   }
   const inSync = instance.inSync.includes(replica.node);
-  const lag = replica.lagBytes === null ? t("availability.unknown") : bytes(replica.lagBytes);
+  // The primary and the replica each report a lag; the chart shows the higher one too.
+  const reported = instance.databases.filter((one) => one.name === replica.name).flatMap((one) => one.lagBytes ?? []);
+  const lag = reported.length === 0 ? t("availability.unknown") : bytes(Math.max(...reported));
   return { tone: inSync ? "good" : "warn", text: t(inSync ? "dashboard.in-sync" : "dashboard.not-in-sync", { lag }) };
 }
 
