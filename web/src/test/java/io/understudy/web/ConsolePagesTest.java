@@ -153,6 +153,10 @@ class ConsolePagesTest {
 
     @Test
     void headlineShowsTheLogOfACrashLoopAndThePeerOfASilentNode() throws Exception {
+        String next =
+                """
+                "next.service-down", "values": {"instance": "nms", "service": "desk"}
+                """;
         server.node.members = Pair.members("HEARD");
         server.node.groups =
                 Pair.group(
@@ -161,10 +165,10 @@ class ConsolePagesTest {
                                 .replace(
                                         "\"gone\"",
                                         "\"service\": \"desk\", \"times\": \"4\", \"gone\"")
-                                .replace("advice.normal", "next.service-down"));
+                                .replace("\"advice.normal\"", next));
         user.visit("index.html");
         user.sees(".banner pre", "3 lines");
-        user.sees(".banner .command", "understudy log");
+        user.sees(".banner .command", "understudy log nms desk");
         assertEquals(0, user.count(".trouble"));
         browser.look("crash-loop");
         server.node.failure = new IllegalStateException("of this test");
@@ -202,7 +206,7 @@ class ConsolePagesTest {
     @Test
     void commandsAreFoundInSentencesOfEachLanguage() {
         visit("index.html");
-        assertCommands("Go back: understudy apply --previous", "understudy apply --previous");
+        assertCommands("Roll back: understudy apply --previous", "understudy apply --previous");
         assertCommands("Check it, and run understudy status on beta.", "understudy status");
         assertCommands("Run understudy split show 7. Then wait.", "understudy split show 7");
         assertCommands("Run understudy release first", "understudy release first");
@@ -292,7 +296,7 @@ class ConsolePagesTest {
         server.node.happens("IN_SYNC");
         browser.until("!document.querySelector('[data-what=newest].unseen')");
         assertEquals(
-                "1 newer: show",
+                "Show 1 newer",
                 browser.value("document.querySelector('[data-what=newest]').innerText").asText());
         browser.look("events-newer");
         rows(50);

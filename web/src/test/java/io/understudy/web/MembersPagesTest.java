@@ -161,7 +161,7 @@ class MembersPagesTest {
         browser.look("members");
         browser.click("[data-what=stop][data-name=alpha]");
         browser.until("document.getElementById('ask').open");
-        says("alpha serves nms now.");
+        says("Active on alpha: nms.");
         browser.look("members-stop");
         browser.click("#ask button.main");
         says("alpha is stopping.");
@@ -173,7 +173,7 @@ class MembersPagesTest {
         browser.look("members-remove");
         browser.click("#ask input[type=checkbox]");
         browser.click("#ask button.main");
-        says("beta is removed.");
+        says("beta was removed.");
         browser.look("members-missing");
     }
 
@@ -222,9 +222,9 @@ class MembersPagesTest {
         says(FakeHosts.LINE);
         browser.look("pairing-join");
         server.node.hosts.come.add("beta");
-        says("has joined at");
+        says("joined at");
         members("HEARD");
-        says("Heard: alpha, beta.");
+        says("Online: alpha, beta.");
         browser.look("pairing-joined");
         browser.click("[data-what=choose]");
 
@@ -243,7 +243,7 @@ class MembersPagesTest {
         assertEquals(0, buttons("pair"));
         server.node.hosts.unfit = false;
         browser.click("[data-what=again]");
-        says("Both hosts fit.");
+        says("The hosts are compatible.");
         browser.look("pairing-fits");
         browser.click("[data-what=pair]");
         browser.until("location.search === '?group=campus'");
@@ -297,8 +297,8 @@ class MembersPagesTest {
         enter("pem", "-----BEGIN CERTIFICATE-----");
         browser.look("certificates-install");
         browser.click("#ask button.main");
-        says("beta did not take it: no answer.");
-        says("It does not count for: 10.77.0.2.");
+        says("Failed on beta: no answer.");
+        says("The certificate does not cover: 10.77.0.2.");
         browser.look("certificates-installed");
         browser.click("main [data-what=back]");
         browser.click("#ask button.main");
@@ -344,7 +344,7 @@ class MembersPagesTest {
     @Test
     void aDestinationOfNoticesIsAddedAndTriedFromEachNode() throws Exception {
         visit("/notices.html");
-        says("Nobody is told yet");
+        says("No destinations configured");
         browser.click("[data-what=add][data-name=snmp]");
         enter("notice-name", "noc");
         enter("notice-address", "10.0.0.9");
@@ -362,8 +362,8 @@ class MembersPagesTest {
                 server.notices.settings().destinations().get(0).snmp().orElseThrow().community());
 
         browser.click("[data-key=noc] [data-what=test]");
-        says("From alpha: it arrived after 12 ms.");
-        says("From beta: it did not arrive: the manager does not confirm informs");
+        says("From alpha: delivered in 12 ms.");
+        says("From beta: delivery failed: the manager does not confirm informs");
         browser.look("notices");
         browser.size(400, 900);
         browser.look("notices-narrow");
@@ -371,7 +371,7 @@ class MembersPagesTest {
 
         browser.click("[data-key=noc] [data-what=remove]");
         browser.click("#ask button[type=submit]");
-        says("Nobody is told yet");
+        says("No destinations configured");
 
         browser.click("[data-what=add][data-name=webhook]");
         enter("notice-name", "pager");
@@ -391,6 +391,6 @@ class MembersPagesTest {
         assertEquals("key", server.notices.settings().destinations().get(0).token());
         browser.click("[data-key=night] [data-what=remove]");
         browser.click("#ask button[type=submit]");
-        says("Nobody is told yet");
+        says("No destinations configured");
     }
 }
