@@ -85,7 +85,7 @@ class SignInPageTest {
         enter("ask-password", "another four words");
         browser.look("add");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.querySelector('#ask h2')?.innerText.includes('again')");
+        browser.until("document.querySelector('#ask h2')?.innerText.includes('Confirm')");
         browser.look("again");
         enter("ask-password", PASSWORD);
         browser.press(Browser.Key.ENTER);
