@@ -79,7 +79,7 @@ class ChangesIT {
         Path broken = Files.createFile(Path.of(sound + "-broken-on-" + Layout.BETA));
         Command moved = run(cluster, List.of("switchover", BELL));
         assertEquals(1, moved.status(), moved.output());
-        assertSays("did not succeed", moved.output());
+        assertSays("started but failed", moved.output());
         assertSays("ended with status 3", moved.output());
         Files.delete(broken);
         // Where it can start it does.

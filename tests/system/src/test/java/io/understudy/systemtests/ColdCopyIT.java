@@ -59,7 +59,7 @@ class ColdCopyIT {
         long behind = cluster.node(BETA).told("COPY_BEHIND");
         Command moved = understudy("switchover", instance);
         assertEquals(0, moved.status(), moved.output());
-        assertTrue(moved.output().contains("Last copy, 0 of 1 databases done"), moved.output());
+        assertTrue(moved.output().contains("Final backup, 0 of 1 databases done"), moved.output());
         assertEquals(1001, rows(BETA));
 
         write(BETA);

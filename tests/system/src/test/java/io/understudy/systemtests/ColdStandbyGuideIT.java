@@ -39,7 +39,7 @@ class ColdStandbyGuideIT {
                 "Set up",
                 (host, lines) -> {
                     if (lines.contains("understudy backup run ")) {
-                        pair.awaitOutput(host, "understudy status", "alpha serves nms");
+                        pair.awaitOutput(host, "understudy status", "nms is active on alpha");
                         hosts.type(
                                 host,
                                 PSQL

@@ -70,7 +70,7 @@ class DeadStartIT {
                 "the launcher ends a server without its application",
                 LIMIT,
                 alpha::lastWords,
-                () -> alpha.lastWords().contains("did not come up"));
+                () -> alpha.lastWords().contains("did not start within"));
         Files.delete(war);
         Files.createSymbolicLink(war, good.resolve("understudy.war"));
         Await.until(

@@ -50,11 +50,12 @@ class DemoIT {
     void aCopyMovesToTheOtherNodeWhichServesItOnceTheFirstIsKilled() throws Exception {
         long began = System.nanoTime();
         start("demo", "--cold", "--headless");
-        assertEquals("3", demo.await("serves with (\\d+) tickets"));
-        assertEquals("2", demo.await("copied to beta: (\\d+) databases"));
-        assertEquals("5", demo.await("two more are written: (\\d+) tickets"));
+        assertEquals("3", demo.await("is active with (\\d+) tickets"));
+        assertEquals("2", demo.await("backup restored on beta: (\\d+) databases"));
+        assertEquals("5", demo.await("two more were written: (\\d+) tickets"));
         assertEquals(
-                "3", demo.await("alpha is killed: beta serves after .* with the (\\d+) tickets"));
+                "3",
+                demo.await("alpha was killed: beta is active after .* with the (\\d+) tickets"));
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
         System.out.println("demo --cold told all after " + seconds + " s");
         demo.stopAndCheck();
@@ -91,7 +92,7 @@ class DemoIT {
                                         .filter(answer -> !answer.isEmpty()));
         assertEquals("Access-Accept", after, "the first answer of the other node");
         int before = demo.output().length();
-        demo.await("(?s)^.{" + before + "}.*(Switch: \\d+ logins), 0 refused");
+        demo.await("(?s)^.{" + before + "}.*(Switch: \\d+ logins), 0 rejected");
         String[] reports =
                 demo.await(
                                 "(?s)^.{"
@@ -100,7 +101,7 @@ class DemoIT {
                         .split("\\D+");
         assertEquals(reports[0], reports[1], demo::output);
         assertTrue(
-                !Pattern.compile(", [1-9]\\d* refused").matcher(demo.output()).find(),
+                !Pattern.compile(", [1-9]\\d* rejected").matcher(demo.output()).find(),
                 demo::output);
         demo.stopAndCheck();
     }
@@ -115,7 +116,7 @@ class DemoIT {
             String standby = Layout.NODES.get(1 - Layout.NODES.indexOf(active));
             curl("-d", "row", tickets);
             killLauncherAndServer(active);
-            awaitOutput(standby + " serves demo", standby, "status");
+            awaitOutput("demo is active on " + standby, standby, "status");
             awaitOutput(active + " can take over", standby, "status");
         }
 

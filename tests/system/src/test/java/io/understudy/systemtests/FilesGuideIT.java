@@ -85,7 +85,7 @@ class FilesGuideIT {
 
     private void oldFilesPreventAMove() {
         hosts.type(BETA, "mv /var/www/.understudy /var/marker");
-        pair.awaitOutput(ALPHA, STATUS, "does not hold everything.*/var/www lacks its marker");
+        pair.awaitOutput(ALPHA, STATUS, "is not in sync.*/var/www is missing its marker");
         Command refused = hosts.at(ALPHA).type("understudy switchover web --wait 30s");
         assertEquals(1, refused.status(), refused.output());
         assertEquals(4, hosts.at(ALPHA).type("understudy files sync web --wait 1s").status());
@@ -104,7 +104,7 @@ class FilesGuideIT {
                 echo unsent > /var/www/html/synced.txt
                 """);
         pair.awaitOutput(CLIENT, GET + "synced.txt", "^synced$");
-        pair.awaitOutput(BETA, STATUS, "beta serves web");
+        pair.awaitOutput(BETA, STATUS, "web is active on beta");
         hosts.type(ALPHA, "systemctl start understudy-node");
         pair.awaitOutput(BETA, STATUS, "alpha can take over");
         assertEquals("synced", hosts.type(ALPHA, "cat /var/www/html/synced.txt"));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class GuideIT {
 
     /** How {@code status} begins, by the guide's own words, when the other node could take over. */
-    private static final String READY = "alpha serves nms; beta stands by.";
+    private static final String READY = "nms is active on alpha; standby beta is ready.";
 
     private static final String PASSWORD = "six words that ann alone knows";
 

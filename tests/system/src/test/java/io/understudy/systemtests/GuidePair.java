@@ -95,7 +95,9 @@ final class GuidePair implements AutoCloseable {
     /** Waits until the status shows that alpha serves the instance and beta can take over. */
     void awaitReady(String instance) {
         awaitOutput(
-                Layout.ALPHA, "understudy status", "alpha serves " + instance + "; beta stands by");
+                Layout.ALPHA,
+                "understudy status",
+                instance + " is active on alpha; standby beta is ready");
     }
 
     /** Repeats a command until its output matches {@code pattern}. */

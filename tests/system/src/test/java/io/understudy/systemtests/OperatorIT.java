@@ -170,7 +170,9 @@ class OperatorIT {
                                 layout.token(Layout.BETA).toString()))) {
             Command command = Command.run(cluster.distribution(), LIMIT, words);
             assertEquals(0, command.status(), command::output);
-            assertTrue(command.output().contains("Nothing needs to be"), command::output);
+            String note =
+                    words.contains("stand-in") ? "No stand-in is needed" : "No reset is needed";
+            assertTrue(command.output().contains(note), command::output);
         }
         cluster.awaitNormal();
         assertEquals(epoch, cluster.instance(Layout.ALPHA).orElseThrow().epoch());

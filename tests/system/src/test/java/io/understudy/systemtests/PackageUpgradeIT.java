@@ -37,6 +37,11 @@ class PackageUpgradeIT {
     private static final String DAEMON = "Main radius --config";
     private static final String APP_SERVER = "payara.micro.BootJar";
 
+    /** The headline of a protected instance, in the words of the old release or of this one. */
+    private static final String PROTECTED =
+            "serves radius; \\w+ (stands by|is ready)"
+                    + "|radius is active on \\w+; (standby \\w+ is ready|\\w+ is in sync and ready)";
+
     private static final String RADIUS =
             """
             cd /etc/understudy
@@ -119,7 +124,8 @@ class PackageUpgradeIT {
 
     private void serveRadius() throws IOException {
         hosts.type(ALPHA, RADIUS);
-        pair.awaitReady("radius");
+        // The old release words its headline differently.
+        pair.awaitOutput(ALPHA, "understudy status", "alpha serves radius; beta stands by");
         pair.awaitService("aaa/users");
         pair.request(
                 ALPHA,
@@ -238,7 +244,7 @@ class PackageUpgradeIT {
     /** Waits until either node can serve: one stands by, and both daemons answer. */
     private void awaitProtected() {
         for (String node : Layout.NODES) {
-            pair.awaitOutput(node, "understudy status", "serves radius; \\w+ (stands by|is ready)");
+            pair.awaitOutput(node, "understudy status", PROTECTED);
             String address = "10.77.0." + (Layout.NODES.indexOf(node) + 1);
             pair.awaitOutput(
                     BareHosts.CLIENT,

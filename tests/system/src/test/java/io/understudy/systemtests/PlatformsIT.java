@@ -83,7 +83,7 @@ class PlatformsIT {
         try (DemoProcess demo = new DemoProcess(command)) {
             demo.await("(READY) ");
             demo.await("(RADIUS) ");
-            assertTrue(demo.launcherLog(Layout.ALPHA).contains("no-such-name leads to no address"));
+            assertTrue(demo.launcherLog(Layout.ALPHA).contains("no-such-name does not resolve"));
             demo.stopAndCheck();
         }
     }

@@ -351,7 +351,7 @@ class PresenceIT {
                                 .sessions()
                                 .users()
                                 .equals(Map.of(FIRST, 3, SECOND, 1)));
-        assertTrue(command("users").contains("on beta, away from alpha"));
+        assertTrue(command("users").contains("failed over from alpha to beta"));
         assertTrue(command("users", "dual", "off").contains("dual registration is off"));
         command("users", "dual", "on");
         cluster.member(ALPHA).start();

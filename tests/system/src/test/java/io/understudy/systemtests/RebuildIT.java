@@ -136,7 +136,7 @@ class RebuildIT {
         Command command = run(cluster, role, member);
         assertEquals(1, command.status(), command::output);
         assertTrue(
-                command.output().contains("with another data directory")
+                command.output().contains("recorded a different one for " + member)
                         && command.output().contains("--recover"),
                 command::output);
     }

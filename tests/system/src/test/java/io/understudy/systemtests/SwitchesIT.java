@@ -146,7 +146,7 @@ class SwitchesIT {
             page.until("document.querySelector('[data-job=PUSH]') !== null");
             page.click("[data-job=PUSH]");
             page.click("#ask button.main");
-            page.until("document.body?.innerText.includes('Well: 1. Failed: 0.')");
+            page.until("document.body?.innerText.includes('Succeeded: 1. Failed: 0.')");
             page.look("switches/both-servers");
         }
         // By nothing but what the switch was told.

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TwoServersGuideIT {
 
-    private static final String READY = "alpha serves nms; beta stands by.";
-    private static final String FAILED_OVER = "beta serves nms, and nobody stands by";
+    private static final String READY = "nms is active on alpha; standby beta is ready.";
+    private static final String FAILED_OVER = "nms is active on beta without a standby";
     private static final String POWER_OFF = "Power alpha off";
 
     private BareHosts hosts;

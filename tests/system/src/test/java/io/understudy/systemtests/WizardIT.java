@@ -44,7 +44,9 @@ class WizardIT {
     private static final Pattern LINK = Pattern.compile("https://\\S+#first=\\S+");
 
     /** The headline of a page when the other node could take over. */
-    private static final String PAIRED = "alpha serves campus; beta stands by.";
+    private static final String PAIRED = "campus is active on alpha; standby beta is ready.";
+
+    private static final String FAILED_OVER = "campus is active on beta";
 
     private static final String BETA = "https://10.77.0.2:8443/";
     private static final List<String> ADDRESSES = List.of("10.77.0.1", "10.77.0.2", Lab.VIRTUAL_4);
@@ -109,7 +111,7 @@ class WizardIT {
                         hosts.directory().resolve("browser"),
                         URI.create(link.group()),
                         ADDRESSES.toArray(String[]::new));
-        newcomer.reads("first administrator");
+        newcomer.reads("Create the first administrator");
         newcomer.keeps("first");
         newcomer.signsIn();
         newcomer.clicks("[data-what=invite]");
@@ -157,12 +159,12 @@ class WizardIT {
         newcomer.watches();
         Instant cut = Instant.now();
         hosts.lab().unplug(Layout.ALPHA);
-        newcomer.reads(".banner h2", "beta serves campus");
+        newcomer.reads(".banner h2", FAILED_OVER);
         requireSeenAtOnce(cut);
         newcomer.looksAt("failover");
 
         hosts.lab().plug(Layout.ALPHA);
-        newcomer.reads(".banner h2", "beta serves campus; alpha is ready again");
+        newcomer.reads(".banner h2", FAILED_OVER + "; alpha is in sync and ready for failback");
         newcomer.clicks("[data-do=FALLBACK]");
         newcomer.clicks("#ask button.main");
         newcomer.reads(".banner h2", PAIRED);
@@ -177,7 +179,7 @@ class WizardIT {
         Instant read =
                 seen.entrySet().stream()
                         .filter(e -> e.getKey().isAfter(since))
-                        .filter(e -> e.getValue().startsWith("beta serves"))
+                        .filter(e -> e.getValue().startsWith(FAILED_OVER))
                         .map(Map.Entry::getKey)
                         .findFirst()
                         .orElseThrow();
