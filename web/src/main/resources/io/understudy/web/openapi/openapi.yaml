@@ -12548,6 +12548,14 @@ components:
           type:
           - "string"
           - "null"
+        cluster:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
       required:
       - "httpsPort"
     WhyRefused:
