@@ -117,7 +117,7 @@ class SignInPageTest {
         enter("user", "li.wei");
         enter("password", "wrong and wrong again");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.getElementById('who-problem')?.innerText.includes('wrong')");
+        browser.until("document.getElementById('who-problem')?.innerText.includes('incorrect')");
         browser.look("wrong");
         browser.value("document.getElementById('password').value = ''");
         enter("password", "another four words");
