@@ -104,7 +104,7 @@ class SourcesPageTest {
             browser.look("directory-tried");
             assertTrue(text("#source-outcome").contains("The password is correct."));
             browser.click("#ask button[type=submit]");
-            browser.until("document.querySelector('dl')?.innerText.includes('ldaps://')");
+            browser.until("document.querySelector('#all dl')?.innerText.includes('ldaps://')");
             browser.look("sources");
 
             browser.click("#sign-out");
