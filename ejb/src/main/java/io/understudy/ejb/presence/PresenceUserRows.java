@@ -7,6 +7,7 @@ import io.understudy.part.sheet.SheetSubject;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
 import io.understudy.presence.home.HomeBook;
+import io.understudy.presence.store.PresenceTables;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -193,9 +194,6 @@ public final class PresenceUserRows implements RowStore<PresenceUserRows.Presenc
                     names,
                     addresses);
         }
-        for (String table : List.of("vcard", "vcard_search")) {
-            BoundSql.change(
-                    connection, "DELETE FROM " + table + " WHERE username = ANY (?)", names);
-        }
+        PresenceTables.deleteUserData(connection, names, addresses);
     }
 }

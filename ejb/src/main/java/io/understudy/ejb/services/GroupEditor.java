@@ -14,6 +14,7 @@ import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import io.understudy.ejb.services.PlacementRules.Choice;
 import io.understudy.node.service.BundledCommand;
+import io.understudy.presence.ejabberd.UploadDirectories;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ final class GroupEditor {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NAME = "name";
     private static final String SERVICES = "services";
+    private static final String FILES = "files";
     private static final String USERS = "users";
 
     /** The first start of presence creates tables and compiles modules. */
@@ -79,6 +81,7 @@ final class GroupEditor {
         }
         if (type == ServiceType.PRESENCE) {
             homes.forEach(this::addUsers);
+            addUploads(instance);
         }
     }
 
@@ -139,6 +142,41 @@ final class GroupEditor {
         }
     }
 
+    /** A database that waits for its standby cannot share an instance with replicated files. */
+    private void addUploads(ObjectNode instance) {
+        boolean waits =
+                find(
+                                instance.path("databases"),
+                                one -> one.path("withoutStandby").asText().equals("wait"))
+                        .isPresent();
+        if (!waits && find(instance.path(FILES), GroupEditor::isUploads).isEmpty()) {
+            instance.withArrayProperty(FILES).addObject().put("path", UploadDirectories.REPLICATED);
+            changes.add(
+                    Phrase.of(
+                            "presence.change.uploads",
+                            UploadDirectories.REPLICATED,
+                            name(instance)));
+        }
+    }
+
+    private void removeUploads(ObjectNode instance) {
+        if (instance.get(FILES) instanceof ArrayNode files) {
+            for (int i = files.size() - 1; i >= 0; i--) {
+                if (isUploads(files.get(i))) {
+                    files.remove(i);
+                    changes.add(
+                            Phrase.of(
+                                    "presence.change.uploads-removed",
+                                    UploadDirectories.REPLICATED));
+                }
+            }
+        }
+    }
+
+    private static boolean isUploads(JsonNode directory) {
+        return directory.path("path").asText().equals(UploadDirectories.REPLICATED);
+    }
+
     private void raiseStartLimit() {
         // Only the default profile has so short a limit, and single values start from it.
         ObjectNode values =
@@ -182,6 +220,7 @@ final class GroupEditor {
         if (type == ServiceType.PRESENCE) {
             group.get("instances")
                     .forEach(home -> removeServices((ObjectNode) home, GroupEditor::isUsers));
+            removeUploads(instance);
         }
         return JSON.convertValue(entry, new TypeReference<Map<String, Object>>() {});
     }

@@ -7,7 +7,7 @@ import io.understudy.core.config.parse.Problem;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.port.PortOwner;
 import io.understudy.node.service.NodePorts;
-import io.understudy.presence.ejabberd.EjabberdFiles;
+import io.understudy.presence.ejabberd.EjabberdInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ final class HostCheck {
             ServiceType type, StoredService service, GroupLayout layout, boolean running)
             throws IOException {
         List<Problem> problems = new ArrayList<>(missingPaths(type, service));
-        if (type == ServiceType.PRESENCE && !EjabberdFiles.isInstalled()) {
+        if (type == ServiceType.PRESENCE && !EjabberdInstallation.isInstalled()) {
             problems.add(missingPackage("", "ejabberd", "ejabberd erlang-p1-pgsql"));
         }
         if (ServiceFiles.usesPeap(service) && TunnelSettings.program().isEmpty()) {

@@ -4,6 +4,7 @@ import io.understudy.aaa.radsec.RadSecSettings;
 import io.understudy.aaa.server.RadiusSettings;
 import io.understudy.devices.server.DeviceServiceSettings;
 import io.understudy.licences.server.LicenceSettings;
+import io.understudy.presence.settings.ChatFeatures;
 import io.understudy.presence.settings.PresenceSettings;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -48,21 +49,30 @@ record Listener(String setting, boolean udp, List<String> addresses, int port) {
                                 .toList();
                 yield List.of(new Listener("licences.port", false, addresses, settings.port()));
             }
-            case PRESENCE -> {
-                PresenceSettings settings = PresenceSettings.read(file, environment, "");
-                yield List.of(
-                        new Listener(
-                                "presence.port",
-                                false,
-                                List.of(settings.address()),
-                                settings.port()),
-                        new Listener(
-                                "presence.link-port",
-                                false,
-                                List.of(nodeAddress),
-                                settings.linkPort()));
-            }
+            case PRESENCE -> of(PresenceSettings.read(file, environment, ""), nodeAddress);
         };
+    }
+
+    private static List<Listener> of(PresenceSettings settings, String nodeAddress) {
+        List<String> addresses = List.of(settings.address());
+        ChatFeatures features = settings.features();
+        List<Listener> all = new ArrayList<>();
+        all.add(new Listener("presence.port", false, addresses, settings.port()));
+        all.add(
+                new Listener(
+                        "presence.link-port", false, List.of(nodeAddress), settings.linkPort()));
+        features.webPort()
+                .ifPresent(
+                        port ->
+                                all.add(
+                                        new Listener(
+                                                ChatFeatures.WEB_PORT, false, addresses, port)));
+        if (!features.pushServices().isEmpty()) {
+            all.add(
+                    new Listener(
+                            ChatFeatures.SERVER_PORT, false, addresses, features.serverPort()));
+        }
+        return all;
     }
 
     private static List<Listener> of(RadiusSettings settings) {

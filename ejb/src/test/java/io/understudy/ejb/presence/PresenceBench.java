@@ -57,6 +57,7 @@ public final class PresenceBench implements AutoCloseable {
 
     public final ChatSite site;
     public final int port;
+    public final int webPort;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final PartPostgres postgres;
@@ -64,6 +65,8 @@ public final class PresenceBench implements AutoCloseable {
     private final Path settings;
     private final Map<String, PresenceService> services = new LinkedHashMap<>();
     private long sequence;
+    private String active = ALPHA;
+    private boolean linked = true;
     private final Map<String, BeanContainer> applications = new HashMap<>();
 
     /**
@@ -87,9 +90,10 @@ public final class PresenceBench implements AutoCloseable {
             }
         }
         try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)));
-                ServerSocket other =
-                        new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)))) {
+                ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)));
+                ServerSocket web = new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)))) {
             port = one.getLocalPort();
+            webPort = web.getLocalPort();
             settings =
                     site.settings(
                             "presence.address=${OWN}\ndata.directory=${DATA}\npresence.port=%d\npresence.link-port=%d\npresence.home-addresses=%s=%s, %s=%s\n%s"
@@ -100,7 +104,7 @@ public final class PresenceBench implements AutoCloseable {
                                             address(A),
                                             B,
                                             address(B),
-                                            more));
+                                            "presence.web-port=" + webPort + "\n" + more));
         }
         Files.writeString(directory.resolve("password"), "none");
         try {
@@ -124,11 +128,16 @@ public final class PresenceBench implements AutoCloseable {
 
     /** Starts a node's service, unless it runs. */
     public void start(String node) throws IOException {
+        start(node, postgres.place().addresses());
+    }
+
+    /** Does the same, and tells it that the database is at this address. */
+    public void start(String node, String writable) throws IOException {
         if (services.containsKey(node)) {
             return;
         }
         PartDatabase database = postgres.place();
-        tell(node, database.addresses());
+        tell(node, writable);
         DatabaseAddress place = DatabaseAddress.of(database.addresses());
         Map<String, String> environment =
                 Map.of(
@@ -162,9 +171,36 @@ public final class PresenceBench implements AutoCloseable {
         Path next =
                 Files.writeString(
                         Files.createDirectories(run(node)).resolve("next"),
-                        "UNDERSTUDY_ACTIVE=alpha\nUNDERSTUDY_OTHER_NODE=%s\nUNDERSTUDY_OWN_ADDRESS=%s\nUNDERSTUDY_OTHER_ADDRESS=%s\nUNDERSTUDY_DATABASE_1_WRITABLE=%s\n"
-                                .formatted(other, address(node), address(other), writable));
+                        "UNDERSTUDY_ACTIVE=%s\nUNDERSTUDY_OTHER_NODE=%s\nUNDERSTUDY_OWN_ADDRESS=%s\nUNDERSTUDY_OTHER_ADDRESS=%s\nUNDERSTUDY_DATABASE_1_WRITABLE=%s\n"
+                                .formatted(
+                                        active,
+                                        other,
+                                        address(node),
+                                        linked ? address(other) : "",
+                                        writable));
         Files.move(next, run(node).resolve("state"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Makes a node the active one of the instance that has the presence service. */
+    public void activate(String node) throws IOException {
+        active = node;
+        tellBoth();
+    }
+
+    /** Cuts or restores the link between the servers. Both keep their database. */
+    public void link(boolean up) throws Exception {
+        linked = up;
+        tellBoth();
+        until(
+                "the link has changed",
+                () ->
+                        server(ALPHA).report().linked() == up
+                                && server(BETA).report().linked() == up);
+    }
+
+    private void tellBoth() throws IOException {
+        tell(ALPHA, postgres.place().addresses());
+        tell(BETA, postgres.place().addresses());
     }
 
     /** Kills a node's ejabberd, and ends its service. */
@@ -174,6 +210,8 @@ public final class PresenceBench implements AutoCloseable {
 
     /** Returns when both run, each serves its own home, and they are linked. */
     public void whole() throws Exception {
+        linked = true;
+        activate(ALPHA);
         start(ALPHA);
         start(BETA);
         say(BETA, A, ServedHomes.Stage.LEFT);
@@ -218,6 +256,11 @@ public final class PresenceBench implements AutoCloseable {
         return JSON.readTree(send(node, "presence-homes", "PUT", "homes/" + home, claim).body())
                 .get("done")
                 .asBoolean();
+    }
+
+    /** Returns whether a node's ejabberd is ready, by its own report. */
+    public boolean answers(String node) throws Exception {
+        return send(node, "part-presence", "GET", "report", "").body().contains("READY");
     }
 
     /** Returns the answer to a node whose group has other homes. */

@@ -131,6 +131,12 @@ class PlacementTest {
         assertEquals(List.of("10.77.0.101/24", "fd00::101/64"), instance("chat-a").addresses());
         assertEquals(NodeName.of("beta"), instance("chat-b").home());
         assertEquals(List.of("presence", "users"), services("chat-a"));
+        assertEquals(
+                List.of("presence-uploads"),
+                group.instances().stream()
+                        .flatMap(one -> one.files().stream())
+                        .map(one -> one.path())
+                        .toList());
         assertFalse(enable(PRESENCE, null, addresses));
 
         disable(PRESENCE);

@@ -31,7 +31,7 @@ public final class Messages {
 
     /** The suffixes of the files that make up a bundle. */
     private static final List<String> FEATURES =
-            List.of("", "-services", "-backup", "-devices", "-files", "-databases");
+            List.of("", "-services", "-backup", "-devices", "-files", "-databases", "-presence");
 
     private static final ResourceBundle.Control NO_FALLBACK =
             ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);

@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -22,6 +21,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,25 +31,43 @@ import java.util.stream.Stream;
  */
 public final class EjabberdFiles {
 
-    private static final String ACCOUNT = "ejabberd";
+    static final String ACCOUNT = "ejabberd";
+    static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
+
     private static final String BUILD = "build.escript";
     private static final List<String> MODULES =
             List.of(
-                    "mod_understudy.erl",
-                    "mod_roster_understudy.erl",
                     "ejabberd_auth_understudy.erl",
                     "ejabberd_sm_understudy.erl",
+                    "mod_mam_understudy.erl",
+                    "mod_muc_understudy.erl",
+                    "mod_privacy_understudy.erl",
+                    "mod_roster_understudy.erl",
+                    "mod_understudy.erl",
+                    "understudy_account.erl",
+                    "understudy_delivery.erl",
+                    "understudy_departed.erl",
                     "understudy_homes.erl",
                     "understudy_link.erl",
                     "understudy_mailbox.erl",
+                    "understudy_occupant.erl",
                     "understudy_orders.erl",
-                    "understudy_sql.erl");
+                    "understudy_poller.erl",
+                    "understudy_receipts.erl",
+                    "understudy_recipients.erl",
+                    "understudy_room_messages.erl",
+                    "understudy_rooms.erl",
+                    "understudy_roster_sync.erl",
+                    "understudy_sql.erl",
+                    "understudy_stanzas.erl",
+                    "understudy_streams.erl",
+                    "understudy_upload.erl",
+                    "understudy_upload_store.erl");
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(2);
     private static final int SHORTEST_KEY = 32;
 
     private final PresenceSettings settings;
     private final Path directory;
-    private final boolean root = System.getProperty("user.name").equals("root");
 
     public EjabberdFiles(PresenceSettings settings) {
         this.settings = settings;
@@ -70,7 +88,7 @@ public final class EjabberdFiles {
      */
     public ProcessBuilder prepare(String address, DatabaseAddress database)
             throws IOException, InterruptedException {
-        Path installed = installed();
+        EjabberdInstallation installed = EjabberdInstallation.find(settings.ejabberdPrefix());
         InetAddress own = InetAddress.getByName(address);
         if (!(own instanceof Inet4Address)) {
             throw new IOException(
@@ -84,7 +102,12 @@ public final class EjabberdFiles {
         Path configuration =
                 write(
                         "ejabberd.yml",
-                        EjabberdConfiguration.of(settings, certificate, database)
+                        EjabberdConfiguration.of(
+                                        settings,
+                                        installed,
+                                        certificate,
+                                        database,
+                                        HexFormat.of().formatHex(derived("upload")))
                                 .getBytes(StandardCharsets.UTF_8));
         Path link =
                 write(
@@ -94,7 +117,7 @@ public final class EjabberdFiles {
         List<String> command =
                 Setpriv.ofHost()
                         .prefix(
-                                root
+                                IS_ROOT
                                         ? List.of(
                                                 "--reuid",
                                                 ACCOUNT,
@@ -142,56 +165,21 @@ public final class EjabberdFiles {
         return builder;
     }
 
-    private static ProcessBuilder erlang(List<String> command, Path installed) {
+    private static ProcessBuilder erlang(List<String> command, EjabberdInstallation installed) {
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("ERL_LIBS", installed.getParent().toString());
+        builder.environment()
+                .put(
+                        "ERL_LIBS",
+                        installed.libraries().stream()
+                                .map(Path::toString)
+                                .collect(Collectors.joining(":")));
         // A dump would have passwords and messages in it.
         builder.environment().put("ERL_CRASH_DUMP_BYTES", "0");
         return builder;
     }
 
-    /** Returns whether this host has ejabberd, and the PostgreSQL driver that it needs. */
-    public static boolean isInstalled() {
-        try {
-            Path ejabberd = installed();
-            return hasDriver(ejabberd.getParent()) || hasDriver(Path.of("/usr/lib/erlang/lib"));
-        } catch (IOException missing) {
-            return false;
-        }
-    }
-
-    private static boolean hasDriver(Path libraries) throws IOException {
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(libraries, "p1_pgsql*")) {
-            return found.iterator().hasNext();
-        }
-    }
-
-    /** Debian has it in the directory of the architecture, others among Erlang's libraries. */
-    private static Path installed() throws IOException {
-        try (Stream<Path> below = Files.list(Path.of("/usr/lib"))) {
-            List<Path> places =
-                    Stream.concat(
-                                    below.filter(one -> one.toString().contains("-linux-")),
-                                    Stream.of(
-                                            Path.of("/usr/lib/erlang/lib"),
-                                            Path.of("/usr/lib64/erlang/lib")))
-                            .filter(Files::isDirectory)
-                            .toList();
-            for (Path place : places) {
-                try (DirectoryStream<Path> found = Files.newDirectoryStream(place, "ejabberd-*")) {
-                    for (Path one : found) {
-                        if (Files.exists(one.resolve("ebin/ejabberd.app"))) {
-                            return one;
-                        }
-                    }
-                }
-            }
-        }
-        throw new IOException("ejabberd is not installed: apt install ejabberd erlang-p1-pgsql");
-    }
-
     /** Compiles the modules, unless that was done of the same sources for the same ejabberd. */
-    private Path modules(Path installed) throws IOException, InterruptedException {
+    private Path modules(EjabberdInstallation installed) throws IOException, InterruptedException {
         Path modules = directory.resolve("modules");
         Map<String, byte[]> sources = new LinkedHashMap<>();
         for (String name : Stream.concat(Stream.of(BUILD), MODULES.stream()).toList()) {
@@ -201,7 +189,7 @@ public final class EjabberdFiles {
         }
         MessageDigest digest = sha256();
         sources.values().forEach(digest::update);
-        Path application = installed.resolve("ebin/ejabberd.app");
+        Path application = installed.descriptor();
         String stamp =
                 HexFormat.of().formatHex(digest.digest())
                         + " "
@@ -220,7 +208,7 @@ public final class EjabberdFiles {
         List<String> command = new ArrayList<>(List.of("escript", BUILD, "."));
         command.addAll(MODULES);
         HostCommand.run(
-                "compiling the modules for " + installed.getFileName(),
+                "compiling the modules for " + installed.directory().getFileName(),
                 erlang(command, installed).directory(modules.toFile()),
                 BUILD_LIMIT);
         for (String module : MODULES) {
@@ -273,7 +261,7 @@ public final class EjabberdFiles {
                         home.resolve(".erlang.cookie"),
                         HexFormat.of().formatHex(derived("cookie")));
         Files.setPosixFilePermissions(cookie, PosixFilePermissions.fromString("r--------"));
-        if (root) {
+        if (IS_ROOT) {
             UserPrincipal account =
                     home.getFileSystem()
                             .getUserPrincipalLookupService()
@@ -292,7 +280,7 @@ public final class EjabberdFiles {
 
     private void share(Path path, String permissions) throws IOException {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
-        if (root) {
+        if (IS_ROOT) {
             Files.getFileAttributeView(path, PosixFileAttributeView.class)
                     .setGroup(
                             path.getFileSystem()

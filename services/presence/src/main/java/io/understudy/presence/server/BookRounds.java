@@ -79,6 +79,10 @@ final class BookRounds implements Closeable {
         if (told.isActive(settings.node())) {
             ServerBook.keepOnly(connection, List.of(settings.node(), told.otherNode().orElse("")));
             PresenceTables.tidy(connection);
+            if (settings.features().archiveRetention().isPresent()) {
+                PresenceTables.expireArchive(
+                        connection, settings.features().archiveRetention().get());
+            }
         }
         Booked booked = new Booked(HomeBook.group(connection), wishes);
         connection.commit();

@@ -4,6 +4,8 @@ import io.understudy.part.told.ToldState;
 import io.understudy.presence.ejabberd.DatabaseAddress;
 import io.understudy.presence.ejabberd.Ejabberd;
 import io.understudy.presence.ejabberd.EjabberdFiles;
+import io.understudy.presence.ejabberd.UploadDirectories;
+import io.understudy.presence.home.Arrivals;
 import io.understudy.presence.home.GroupHomes;
 import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.home.Waves;
@@ -38,6 +40,8 @@ final class ServerOrders {
     private final ToldState told;
     private final ServedHomes served;
     private final LongSupplier nanos;
+    private final UploadDirectories uploads;
+    private final Arrivals arrivals = new Arrivals();
     private Map<String, Object> said = Map.of();
     private long saidAt;
     private long waveAt;
@@ -68,6 +72,7 @@ final class ServerOrders {
         this.told = told;
         this.served = served;
         this.nanos = nanos;
+        uploads = new UploadDirectories(settings);
         waveAt = nanos.getAsLong();
     }
 
@@ -78,6 +83,9 @@ final class ServerOrders {
         Optional<GroupHomes> group = served.group().or(() -> booked.map(Booked::group));
         Map<String, Object> state = state(serves, group, booked);
         if (!state.equals(said) || now - saidAt >= TELL_EVERY.toNanos() || !server.lives()) {
+            if (!state.equals(said)) {
+                uploads.prepare(told.isActive(settings.node()));
+            }
             heard = server.order("tell", state, Heard.class);
             sessions = server.order("count", Map.of(), SessionCount.class);
             said = state;
@@ -87,6 +95,11 @@ final class ServerOrders {
         markLeaving(leaving.keySet());
         if (booked.isPresent() && heard.linked()) {
             markWished(booked.get(), serves);
+        }
+        if (group.isPresent() && heard.linked()) {
+            List<String> staying =
+                    serves.stream().filter(one -> !leaving.containsKey(one)).toList();
+            markStrays(group.get(), arrivals.due(staying, now));
         }
         if (going > 0 && heard.linked() && now - waveAt >= 0) {
             int least =
@@ -125,6 +138,8 @@ final class ServerOrders {
         Map<String, Object> state = new HashMap<>();
         state.put("database", told.writable().map(DatabaseAddress::of).orElse(null));
         state.put("peer", told.otherAddress().map(EjabberdFiles::nodeAt).orElse(""));
+        state.put("active", told.isActive(settings.node()));
+        state.put("uploads", uploads.description());
         state.put("loginsPerSecond", settings.loginsPerSecond());
         state.put("dual", dual && !drained);
         state.put(
@@ -191,6 +206,24 @@ final class ServerOrders {
         }
         drainedWhile = drained;
         sentHome = OptionalLong.of(booked.wishes().sentHome());
+    }
+
+    /** Redirects the users of these homes who are connected to this node's own address. */
+    private void markStrays(GroupHomes group, List<String> homes)
+            throws IOException, InterruptedException {
+        Map<String, Object> to = new HashMap<>();
+        for (GroupHomes.Home home : group.homes()) {
+            if (homes.contains(home.name()) && !home.address().isEmpty()) {
+                to.put(home.name(), Map.of("host", home.address(), "port", settings.port()));
+            }
+        }
+        if (!to.isEmpty()) {
+            List<String> virtual =
+                    group.homes().stream().flatMap(one -> one.addresses().stream()).toList();
+            going =
+                    server.order("markStrays", Map.of("to", to, "addresses", virtual), Going.class)
+                            .going();
+        }
     }
 
     private void mark(Stream<String> homes, UnaryOperator<String> address, boolean inactiveToo)

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param address at which ejabberd always listens
  * @param homeAddresses at which it listens while the home that is named is served here
  * @param linkPort at which the other node's server is reached
+ * @param ejabberdPrefix below which ejabberd is installed
  * @param tablesFile ejabberd's own description of its tables
  * @param upgradeCommand which a shell runs while ejabberd is stopped for an upgrade
  */
@@ -41,12 +42,17 @@ public record PresenceSettings(
         int linkPort,
         int loginsPerSecond,
         Optional<UserDirectory> directory,
+        ChatFeatures features,
+        Path ejabberdPrefix,
         Path tablesFile,
         Optional<String> upgradeCommand,
         PartDatabase database,
         Path stateFile,
         Path data) {
 
+    static final String DOMAIN_NAME = "[a-z0-9]([a-z0-9.-]*[a-z0-9])?";
+
+    private static final String PREFIX = "presence.ejabberd-prefix";
     private static final String DOMAIN = "presence.domain";
     private static final String CERTIFICATE = "presence.certificate-file";
     private static final String KEY = "presence.key-file";
@@ -89,12 +95,19 @@ public record PresenceSettings(
                         PORT,
                         LINK_PORT,
                         PACE,
+                        PREFIX,
                         TABLES,
                         UPGRADE));
+        keys.addAll(ChatFeatures.KEYS);
         PartFile file = PartFile.read(path, environment, keys);
         Path state =
                 needed(file.stateFile(), "a node that starts it as a service with 'runs: both'");
-        String domain = needed(file.text(DOMAIN), DOMAIN).toLowerCase(Locale.ROOT);
+        String domain =
+                matching(
+                        DOMAIN,
+                        needed(file.text(DOMAIN), DOMAIN).toLowerCase(Locale.ROOT),
+                        DOMAIN_NAME,
+                        "a name like chat.example.org");
         String address =
                 matching(
                         ADDRESS,
@@ -107,14 +120,11 @@ public record PresenceSettings(
         // The link listens on the node's address, as the database does.
         List<String> nodeAddress =
                 Stream.ofNullable(environment.get("UNDERSTUDY_DATABASE_1_HOST")).toList();
+        Path prefix = file.path(PREFIX).orElse(Path.of("/usr"));
         return new PresenceSettings(
                 file.node(hostName),
                 environment.getOrDefault("UNDERSTUDY_INSTANCE", ""),
-                matching(
-                        DOMAIN,
-                        domain,
-                        "[a-z0-9]([a-z0-9.-]*[a-z0-9])?",
-                        "a name like chat.example.org"),
+                domain,
                 needed(file.path(CERTIFICATE), CERTIFICATE + ": clients log in by TLS only"),
                 needed(file.path(KEY), KEY + ": the two servers know one another by it"),
                 address,
@@ -128,11 +138,23 @@ public record PresenceSettings(
                         file.number(LINK_PORT, defaultLinkPort, MOST_PORT)),
                 file.number(PACE, USUAL_PACE, MOST_PACE),
                 UserDirectory.of(file),
-                file.path(TABLES).orElse(Path.of("/usr/share/ejabberd/sql/pg.sql")),
+                reserved(ChatFeatures.read(file, domain), ports, address),
+                prefix,
+                file.path(TABLES).orElse(prefix.resolve("share/ejabberd/sql/pg.sql")),
                 file.text(UPGRADE).filter(command -> !command.isEmpty()),
                 needed(file.toldDatabase("understudy-presence"), "a database in its instance"),
                 state,
                 file.path("data.directory").orElse(state.getParent().resolveSibling("presence")));
+    }
+
+    private static ChatFeatures reserved(ChatFeatures features, ListenPorts ports, String address) {
+        features.webPort()
+                .ifPresent(
+                        port -> ports.reserve(ChatFeatures.WEB_PORT, TCP, List.of(address), port));
+        if (!features.pushServices().isEmpty()) {
+            ports.reserve(ChatFeatures.SERVER_PORT, TCP, List.of(address), features.serverPort());
+        }
+        return features;
     }
 
     private static Map<String, String> homeAddresses(PartFile file) {

@@ -8,16 +8,28 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
 
-/** The tables of users and mail, and those of ejabberd for rosters. */
+/** The tables of users and mail, and those of ejabberd. */
 public final class PresenceTables {
 
     /** The presence service's own. */
     public static final Schema SCHEMA =
-            new Schema(PresenceTables.class, "understudy_presence_version", 2);
+            new Schema(PresenceTables.class, "understudy_presence_version", 3);
 
     private static final long LOCK = 0x1dea_aab1L;
     private static final int TIDIED_AT_ONCE = 20_000;
+
+    private static final List<String> USER_TABLES =
+            List.of(
+                    "vcard",
+                    "vcard_search",
+                    "archive",
+                    "private_storage",
+                    "privacy_default_list",
+                    "privacy_list",
+                    "push_session");
 
     private PresenceTables() {}
 
@@ -28,6 +40,14 @@ public final class PresenceTables {
             statement.execute("SELECT pg_advisory_xact_lock(" + LOCK + ")");
             if (BoundSql.number(connection, "SELECT count(to_regclass('rosterusers'))") == 0) {
                 statement.execute(Files.readString(file));
+            }
+            // Tables from ejabberd 23.01 lack a column of later versions, and count with 32 bits.
+            if (BoundSql.number(
+                            connection,
+                            "SELECT count(*) FROM pg_attribute WHERE attrelid = to_regclass('archive') AND attname = 'origin_id'")
+                    == 0) {
+                statement.execute(
+                        "ALTER TABLE archive ADD COLUMN origin_id text, ALTER COLUMN id TYPE bigint; ALTER SEQUENCE archive_id_seq AS bigint");
             }
         }
         connection.commit();
@@ -43,5 +63,40 @@ public final class PresenceTables {
         BoundSql.change(
                 connection,
                 "DELETE FROM understudy_presence_parted WHERE removed < now() - interval '1 hour'");
+        BoundSql.change(
+                connection,
+                "DELETE FROM understudy_presence_receipt WHERE mark IN (SELECT mark FROM understudy_presence_receipt"
+                        + " WHERE created < now() - interval '1 hour' LIMIT ? FOR UPDATE SKIP LOCKED)",
+                TIDIED_AT_ONCE);
+        BoundSql.change(
+                connection,
+                "DELETE FROM understudy_presence_roster_change WHERE created < now() - interval '5 minutes'");
+    }
+
+    /** Deletes a batch of the archived messages that are older than the retention time. */
+    public static void expireArchive(Connection connection, Duration retention)
+            throws SQLException {
+        BoundSql.change(
+                connection,
+                "DELETE FROM archive WHERE ctid = ANY (ARRAY(SELECT ctid FROM archive"
+                        + " WHERE timestamp < (extract(epoch FROM now())::bigint - ?) * 1000000"
+                        + " ORDER BY timestamp LIMIT ?))",
+                retention.toSeconds(),
+                TIDIED_AT_ONCE);
+    }
+
+    /**
+     * Deletes what ejabberd keeps for users, so that a later user of the same name inherits
+     * nothing.
+     *
+     * @param addresses the same users with their domain
+     */
+    public static void deleteUserData(
+            Connection connection, List<String> names, List<String> addresses) throws SQLException {
+        for (String table : USER_TABLES) {
+            BoundSql.change(
+                    connection, "DELETE FROM " + table + " WHERE username = ANY (?)", names);
+        }
+        BoundSql.change(connection, "DELETE FROM pubsub_node WHERE host = ANY (?)", addresses);
     }
 }

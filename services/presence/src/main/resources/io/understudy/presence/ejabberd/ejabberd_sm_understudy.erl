@@ -11,7 +11,7 @@
 
 init() ->
     ets:new(?MODULE, [named_table, public, ordered_set, {read_concurrency, true}]),
-    ok.
+    understudy_departed:init().
 
 use_cache(_Host) -> false.
 
@@ -41,7 +41,9 @@ key(#session{us = {User, _}, sid = {_, Pid}}) -> {User, Pid}.
 lookup(Key) -> [Session || {_, Session} <- ets:lookup(?MODULE, Key)].
 
 store(Key, [Session]) -> ets:insert(?MODULE, {Key, Session});
-store(Key, []) -> ets:delete(?MODULE, Key).
+store(Key, []) ->
+    lists:foreach(fun understudy_departed:add/1, lookup(Key)),
+    ets:delete(?MODULE, Key).
 
 is_present([#session{priority = Priority}]) -> is_integer(Priority);
 is_present([]) -> false.

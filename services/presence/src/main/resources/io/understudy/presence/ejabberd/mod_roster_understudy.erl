@@ -21,12 +21,7 @@ transaction(Host, Work) ->
         ejabberd_sql:sql_query_t([<<"SELECT pg_logical_emit_message(true, 'understudy', '')">>]),
         Work()
     end,
-    understudy_sql:patiently(fun() ->
-        case mod_roster_sql:transaction(Host, Written) of
-            {atomic, _} = Done -> {ok, Done};
-            Failure -> {again, Failure}
-        end
-    end).
+    understudy_sql:transaction(fun() -> mod_roster_sql:transaction(Host, Written) end).
 
 cache_nodes(_Host) -> [node() | nodes()].
 
@@ -50,10 +45,15 @@ read_subscription_and_groups(User, Host, Contact) ->
     mod_roster_sql:read_subscription_and_groups(User, Host, Contact).
 
 roster_subscribe(User, Host, Contact, Item) ->
+    understudy_roster_sync:record_change(User, Contact),
     mod_roster_sql:roster_subscribe(User, Host, Contact, Item).
 
 remove_user(User, Host) -> mod_roster_sql:remove_user(User, Host).
 
-update_roster(User, Host, Contact, Item) -> mod_roster_sql:update_roster(User, Host, Contact, Item).
+update_roster(User, Host, Contact, Item) ->
+    understudy_roster_sync:record_change(User, Contact),
+    mod_roster_sql:update_roster(User, Host, Contact, Item).
 
-del_roster(User, Host, Contact) -> mod_roster_sql:del_roster(User, Host, Contact).
+del_roster(User, Host, Contact) ->
+    understudy_roster_sync:record_change(User, Contact),
+    mod_roster_sql:del_roster(User, Host, Contact).

@@ -3,27 +3,36 @@
 -behaviour(gen_mod).
 
 -export([start/2, stop/1, depends/2, mod_options/1, mod_doc/0]).
--export([host/0, keep/2, told/1, discreet/2]).
+-export([host/0, add_hooks/3, keep/2, told/1, discreet/2]).
 
 start(Host, _Options) ->
     %% Each connection would tell of each try; the presence service says it once.
     logger:set_module_level(ejabberd_sql, error),
     logger:add_primary_filter(?MODULE, {fun ?MODULE:discreet/2, none}),
-    understudy_homes:start(Host),
-    understudy_mailbox:start(Host),
+    [Module:start(Host)
+     || Module <- [understudy_homes, understudy_streams, understudy_receipts, understudy_mailbox,
+                   understudy_delivery, understudy_room_messages, understudy_rooms,
+                   understudy_occupant, understudy_roster_sync, understudy_account]],
+    understudy_upload_store:start(),
+    understudy_poller:start(),
     understudy_link:start(),
     ejabberd_hooks:add(ejabberd_started, understudy_orders, start, 100),
     ok.
 
 stop(_Host) -> ok.
 
-depends(_Host, _Options) -> [{mod_roster, hard}, {mod_stream_mgmt, hard}].
+depends(_Host, _Options) ->
+    [{Module, hard} || Module <- [mod_roster, mod_stream_mgmt, mod_privacy, mod_muc, mod_push]].
 
 mod_options(_Host) -> [].
 
 mod_doc() -> #{}.
 
 host() -> ejabberd_config:get_myname().
+
+add_hooks(Host, Module, Hooks) ->
+    [ejabberd_hooks:add(Hook, Host, Module, Function, Order) || {Hook, Function, Order} <- Hooks],
+    ok.
 
 %% The server is of no use without any of these processes: it ends with them, and is started anew.
 keep(Name, Loop) ->

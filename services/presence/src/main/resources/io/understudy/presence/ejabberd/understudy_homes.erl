@@ -2,7 +2,8 @@
 %% inactive for dual registration, and sent to another server in waves.
 -module(understudy_homes).
 
--export([start/1, count/0, has_sessions/0, arriving/0, mark/2, wave/2, cut/1, end_inactive/0]).
+-export([start/1, count/0, has_sessions/0, arriving/0, mark/2, mark_strays/2, wave/2, cut/1,
+         end_inactive/0, password/0, set_password/1]).
 -export([connects/2, opened/1, copy/2, sends/1, appears/1, closed/2, info/2]).
 
 -include("xmpp.hrl").
@@ -24,7 +25,8 @@
 -define(REVISE_MILLIS, 1000).
 
 %% `going' is no, the place to which a wave will send it, or sent.
--record(here, {pid, user, home, scram, address, inactive = false, going = no}).
+%% `dual' stays true when an inactive session is activated.
+-record(here, {pid, user, home, scram, address, inactive = false, dual = false, going = no}).
 
 start(Host) ->
     persistent_term:put(understudy_turn, atomics:new(1, [])),
@@ -87,18 +89,20 @@ opened(#{jid := #jid{luser = User}, socket := Socket} = State) ->
     {Home, Scram} = ejabberd_auth_understudy:account(User),
     ets:insert(?MODULE, #here{pid = self(), user = User, home = Home, scram = Scram,
                               address = address(xmpp_socket:sockname(Socket)),
-                              inactive = is_map_key(understudy_inactive, State)}),
+                              inactive = is_map_key(understudy_inactive, State),
+                              dual = is_map_key(understudy_dual, State)}),
     ?MODULE ! {watch, self(), User},
     Home == <<>> andalso (self() ! {understudy_end, homeless()}),
     State.
 
 address({ok, {{0, 0, 0, 0, 0, 16#ffff, _, _} = Mapped, _Port}}) -> inet:ipv4_mapped_ipv6_address(Mapped);
+address({ok, {_Unknown, 0}}) -> websocket;
 address({ok, {Address, _Port}}) -> Address;
 address(_Closed) -> none.
 
 homeless() -> xmpp:serr_policy_violation(<<"No home is assigned to this user">>, <<"en">>).
 
-copy(State, Former) -> maps:merge(State, maps:with([understudy_inactive], Former)).
+copy(State, Former) -> maps:merge(State, maps:with([understudy_inactive, understudy_dual], Former)).
 
 watch() ->
     receive
@@ -143,9 +147,14 @@ revise(Known) ->
 follow(#here{pid = Pid, scram = Scram}, {<<>>, Scram}) -> Pid ! {understudy_end, homeless()};
 follow(#here{pid = Pid, scram = Scram}, {Home, Scram}) -> set(Pid, #here.home, Home);
 follow(#here{pid = Pid}, none) -> Pid ! understudy_removed;
-follow(#here{pid = Pid}, _) -> Pid ! {understudy_end, xmpp:serr_not_authorized()}.
+follow(#here{pid = Pid}, {_Home, Scram}) -> Pid ! {understudy_password, Scram}.
 
 set(Pid, Field, Value) -> ets:update_element(?MODULE, Pid, {Field, Value}).
+
+%% Returns the stored password with which the calling session was opened.
+password() -> ets:lookup_element(?MODULE, self(), #here.scram).
+
+set_password(Scram) -> set(self(), #here.scram, Scram).
 
 %% What clients ask
 
@@ -168,7 +177,9 @@ answer(set, <<"inactive">>, _, Iq, State) ->
     case mod_understudy:told(<<"dual">>) andalso not is_map_key(pres_last, State) of
         true ->
             set(self(), #here.inactive, true),
-            ejabberd_c2s:send(State#{understudy_inactive => true}, xmpp:make_iq_result(Iq));
+            set(self(), #here.dual, true),
+            ejabberd_c2s:send(State#{understudy_inactive => true, understudy_dual => true},
+                              xmpp:make_iq_result(Iq));
         false ->
             xmpp_stream_in:send_error(State, Iq, xmpp:err_not_allowed())
     end;
@@ -176,7 +187,7 @@ answer(set, <<"activate">>, Element, Iq, State) ->
     case string:to_integer(fxml:get_tag_attr_s(<<"h">>, Element)) of
         {Handled, <<>>} when is_integer(Handled), Handled >= 0 ->
             Stream = fxml:get_tag_attr_s(<<"previd">>, Element),
-            ejabberd_c2s:send(understudy_mailbox:settle(State, Stream, Handled),
+            ejabberd_c2s:send(understudy_streams:settle(State, Stream, Handled),
                               xmpp:make_iq_result(Iq));
         _ ->
             xmpp_stream_in:send_error(State, Iq, xmpp:err_bad_request())
@@ -222,6 +233,15 @@ mark(To, Inactive) ->
         is_map_key(Home, To), Inactive orelse not Rests],
     going().
 
+%% Marks the sessions at an address that does not move in a failover. Clients with dual
+%% registration use such an address on purpose.
+mark_strays(To, Virtual) ->
+    [set(Pid, #here.going, maps:get(Home, To))
+     || #here{pid = Pid, home = Home, address = Address, dual = false, going = no}
+            <- ets:tab2list(?MODULE),
+        is_map_key(Home, To), is_tuple(Address), not lists:member(Address, Virtual)],
+    going().
+
 %% A wave is smaller by those who still wait at the other server.
 wave(Least, Most) ->
     Waiting = [Count || {ok, Count} <- erpc:multicall(nodes(), ?MODULE, arriving, [], ?ASK_MILLIS)],
@@ -238,9 +258,11 @@ wave(Most) ->
     end,
     going().
 
+%% The local address of a WebSocket is not known.
 cut(Address) ->
     [Pid ! {understudy_end, xmpp:serr_reset()}
-     || #here{pid = Pid, address = Own} <- ets:tab2list(?MODULE), Own == Address].
+     || #here{pid = Pid, address = Own} <- ets:tab2list(?MODULE),
+        Own == Address orelse Own == websocket].
 
 end_inactive() ->
     Why = xmpp:serr_policy_violation(<<"Dual registration is off here">>, <<"en">>),
@@ -248,12 +270,21 @@ end_inactive() ->
 
 info(State, {understudy_end, Why}) ->
     {stop, ejabberd_c2s:send(State, Why)};
+info(State, {understudy_password, Scram}) ->
+    %% The session that has changed the password stays.
+    case password() of
+        Scram -> {stop, State};
+        _ -> {stop, ejabberd_c2s:send(State, xmpp:serr_not_authorized())}
+    end;
 info(#{jid := Jid} = State, understudy_removed) ->
     is_map_key(pres_last, State) andalso part(Jid),
     {stop, ejabberd_c2s:send(State, xmpp:serr_not_authorized())};
 info(State, {understudy_leave, #{<<"host">> := Host, <<"port">> := Port}, Deadline} = Leave) ->
     Late = erlang:monotonic_time(millisecond) > Deadline,
-    case Late orelse understudy_mailbox:is_settled(State) of
+    case Late orelse understudy_streams:is_settled(State) of
+        true when map_get(conn, State) == websocket ->
+            %% The redirect names a TCP port. A web client returns to its own URL.
+            {stop, ejabberd_c2s:send(State, xmpp:serr_reset())};
         true ->
             {stop, ejabberd_c2s:send(State, xmpp:serr_see_other_host({place(Host), Port}))};
         false ->

@@ -2,7 +2,8 @@
 %% lost with the other server and did not come back.
 -module(understudy_link).
 
--export([start/0, is_linked/0, changed/2, wake/1, lost/1, key/3]).
+-export([start/0, is_linked/0, changed/2, wake/1, wake_after_changes/1, notify_room/2, lost/1,
+         key/3]).
 
 -include("xmpp.hrl").
 -include("ejabberd_sm.hrl").
@@ -10,6 +11,7 @@
 -define(SESSIONS, ejabberd_sm_understudy).
 -define(CONFIRM_MILLIS, 500).
 -define(DIAL_MILLIS, 500).
+-define(REPEAT_MILLIS, 1000).
 
 %% A user who is back within this time is never shown as gone.
 -define(GRACE_MILLIS, 5000).
@@ -46,13 +48,21 @@ changed(Key, Wait) ->
 
 %% A user's sessions at both servers look for mail.
 wake(User) ->
-    understudy_mailbox:wake(User),
+    understudy_delivery:wake(User),
     [erlang:send({?MODULE, Node}, {wake, User}, [noconnect, nosuspend]) || Node <- nodes()],
     ok.
 
+%% As wake/1, but the other server first learns of the changes that this one has reported.
+wake_after_changes(User) -> [Link ! {wake_all, User} || Link <- [whereis(?MODULE)], is_pid(Link)].
+
+%% Sends an event to a room's occupants at both servers.
+notify_room(Room, Event) ->
+    understudy_room_messages:notify(Room, Event),
+    [erlang:send({?MODULE, Node}, {room, Room, Event}, [noconnect, nosuspend]) || Node <- nodes()].
+
 %% Sessions have ended without a word to their users' contacts.
 lost(Sessions) ->
-    [understudy_mailbox:wake(User) || #session{us = {User, _}} <- Sessions],
+    [understudy_delivery:wake(User) || #session{us = {User, _}} <- Sessions],
     Shown = [jid:make(Usr) || #session{usr = Usr, priority = P} <- Sessions, is_integer(P)],
     spawn(fun() ->
         timer:sleep(?GRACE_MILLIS),
@@ -73,7 +83,13 @@ loop(Peers) ->
             Alias == none orelse erlang:send(Alias, {Alias, known}, [noconnect]),
             loop(Peers);
         {wake, User} ->
-            understudy_mailbox:wake(User),
+            understudy_delivery:wake(User),
+            loop(Peers);
+        {wake_all, User} ->
+            wake(User),
+            loop(Peers);
+        {room, Room, Event} ->
+            understudy_room_messages:notify(Room, Event),
             loop(Peers);
         {nodeup, Node} ->
             send(Node, {hello, node(), ?SESSIONS:of_node(node()), first}),
@@ -82,11 +98,14 @@ loop(Peers) ->
             %% The other link may not have been there yet for this one's first word.
             Turn == first andalso send(Node, {hello, node(), ?SESSIONS:of_node(node()), second}),
             meet(Node, Sessions),
+            Turn == second andalso understudy_rooms:announce(Node),
             loop(lists:usort([Node | Peers]));
         {nodedown, Node} ->
             mod_roster_understudy:forget(),
             lost(remove(Node)),
-            loop(Peers -- [Node])
+            loop(Peers -- [Node]);
+        _FromANewerRelease ->
+            loop(Peers)
     end.
 
 send(Node, Message) -> erlang:send({?MODULE, Node}, Message, [noconnect]).
@@ -95,10 +114,22 @@ meet(Node, Sessions) ->
     Known = remove(Node),
     [?SESSIONS:store(?SESSIONS:key(One), [One]) || One <- Sessions],
     mod_roster_understudy:forget(),
+    mod_privacy_understudy:forget(),
+    lists:foreach(fun resolve_conflict/1, Sessions),
     %% The users over there have heard nothing of those here for a while.
     Known == [] andalso Sessions /= [] andalso
         [ejabberd_c2s:resend_presence(Pid)
          || #session{sid = {_, Pid}} <- ?SESSIONS:of_node(node())].
+
+%% While the link was down, both servers may have bound one address. The newer session stays, and
+%% repeats its presence once the end of the older one has been announced.
+resolve_conflict(#session{sid = Remote, usr = {User, _, _} = Address}) ->
+    [case Local < Remote of
+         true -> ejabberd_c2s:route(Pid, replaced);
+         false -> timer:apply_after(?REPEAT_MILLIS, ejabberd_c2s, resend_presence, [Pid])
+     end
+     || #session{sid = {_, Pid} = Local, usr = Own} <- ?SESSIONS:of_user(User),
+        node(Pid) == node(), Own == Address].
 
 remove(Node) ->
     Sessions = ?SESSIONS:of_node(Node),
@@ -109,6 +140,7 @@ show_gone(#jid{luser = User, lserver = Host, lresource = Resource} = Jid) ->
     IsBack = fun() ->
         lists:keymember(Resource, 2, ejabberd_sm:get_user_present_resources(User, Host))
     end,
+    IsBack() orelse understudy_rooms:remove_occupant(Jid),
     Contacts = [Contact
                 || not IsBack(),
                    #roster_item{jid = Contact, subscription = Kind} <-

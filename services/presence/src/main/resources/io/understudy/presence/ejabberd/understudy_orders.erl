@@ -37,11 +37,15 @@ obey(<<"count">>, _, Listening) ->
     {understudy_homes:count(), Listening};
 obey(<<"mark">>, #{<<"to">> := To, <<"inactive">> := Inactive}, Listening) ->
     {#{going => understudy_homes:mark(To, Inactive)}, Listening};
+obey(<<"markStrays">>, #{<<"to">> := To, <<"addresses">> := Virtual}, Listening) ->
+    {#{going => understudy_homes:mark_strays(To, [address(One) || One <- Virtual])}, Listening};
 obey(<<"wave">>, #{<<"least">> := Least, <<"most">> := Most}, Listening) ->
     {#{going => understudy_homes:wave(Least, Most)}, Listening}.
 
 changed(Former, #{<<"database">> := Database, <<"addresses">> := Addresses} = Told) ->
     Database == maps:get(<<"database">>, Former, null) orelse understudy_sql:move(Database),
+    Active = maps:get(<<"active">>, Told),
+    Active == maps:get(<<"active">>, Former, false) orelse understudy_rooms:set_active(Active),
     %% A connection to an address that has left would be kept until its pings ran out.
     lists:foreach(fun(Left) -> understudy_homes:cut(address(Left)) end,
                   maps:get(<<"addresses">>, Former, []) -- Addresses),
@@ -49,14 +53,19 @@ changed(Former, #{<<"database">> := Database, <<"addresses">> := Addresses} = To
 
 %% Returns the addresses at which it listens now, beside those of its configuration.
 listen(Wanted, Listening) ->
-    [{{Port, _, tcp}, ejabberd_c2s, Options} | _] = ejabberd_option:listen(),
+    Listeners = ejabberd_option:listen(),
+    Now = [One || One <- Wanted,
+                  lists:member(One, Listening) orelse add_listeners(address(One), Listeners)],
     %% ejabberd's delete_listener knows only those of the configuration.
     [supervisor:Step(ejabberd_listener, {Port, address(One), tcp})
-     || One <- Listening -- Wanted, Step <- [terminate_child, delete_child]],
-    [One || One <- Wanted,
-            lists:member(One, Listening) orelse
-                ejabberd_listener:add_listener({Port, address(One), tcp}, ejabberd_c2s,
-                                               Options#{ip => address(One)}) == ok].
+     || One <- lists:usort(Listening ++ Wanted) -- Now, {{Port, Own, tcp}, _, _} <- Listeners,
+        Own /= address(One), Step <- [terminate_child, delete_child]],
+    Now.
+
+add_listeners(Address, Listeners) ->
+    lists:all(fun({{Port, _, tcp}, Module, Options}) ->
+                  ejabberd_listener:add_listener({Port, Address, tcp}, Module, Options#{ip => Address}) == ok
+              end, Listeners).
 
 address(Text) ->
     {ok, Address} = inet:parse_address(binary_to_list(Text)),

@@ -2,7 +2,7 @@
 %% for a wrong password, for an empty roster, for a subscription that needs no keeping.
 -module(understudy_sql).
 
--export([rows/1, once/1, patiently/1, or_end/1, text/1, texts/1, move/1]).
+-export([rows/1, once/1, transaction/1, patiently/1, or_end/1, text/1, texts/1, move/1]).
 
 -include_lib("kernel/include/logger.hrl").
 
@@ -18,6 +18,15 @@ once(Sql) ->
         {selected, _Columns, Rows} -> {ok, Rows};
         Failure -> {again, Failure}
     end.
+
+%% Repeats a transaction of one of ejabberd's backends until it is committed.
+transaction(Work) ->
+    patiently(fun() ->
+        case Work() of
+            {atomic, _} = Done -> {ok, Done};
+            Failure -> {again, Failure}
+        end
+    end).
 
 patiently(Try) -> patiently(Try, erlang:monotonic_time(millisecond) + ?PATIENCE_MILLIS).
 

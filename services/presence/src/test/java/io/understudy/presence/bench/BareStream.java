@@ -21,9 +21,10 @@ public final class BareStream implements AutoCloseable {
     private static final String HEADER =
             "<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='"
                     + ChatSite.DOMAIN
-                    + "'>";
+                    + "'%s>";
     private static final int PATIENCE_MILLIS = 30_000;
 
+    private final String header;
     private final Socket plain;
     private final StringBuilder heard = new StringBuilder();
     private Socket socket;
@@ -34,15 +35,21 @@ public final class BareStream implements AutoCloseable {
 
     /** Connects and begins TLS. */
     public BareStream(ChatSite site, String address, int port) throws Exception {
+        this(site, address, port, "");
+    }
+
+    /** Does the same with more attributes in the stream header; SASL2 needs {@code from}. */
+    public BareStream(ChatSite site, String address, int port, String attributes) throws Exception {
+        header = HEADER.formatted(attributes);
         plain = new Socket(address, port);
         plain.setSoTimeout(PATIENCE_MILLIS);
         use(plain);
-        ask(HEADER, "</stream:features>");
+        ask(header, "</stream:features>");
         ask("<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed [^>]*>");
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {site.trust()}, null);
         use(tls.getSocketFactory().createSocket(plain, ChatSite.DOMAIN, port, true));
-        ask(HEADER, "</stream:features>");
+        ask(header, "</stream:features>");
     }
 
     private void use(Socket next) throws IOException {
@@ -64,16 +71,30 @@ public final class BareStream implements AutoCloseable {
                 .startsWith("</")) {
             return false;
         }
-        ask(HEADER, "</stream:features>");
+        ask(header, "</stream:features>");
         return true;
     }
 
     /** Opens a session with acknowledgements; returns the name by which its stream is resumed. */
     public String open() throws IOException {
-        ask("<iq type='set' id='b'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'/></iq>", "</iq>");
+        return open("");
+    }
+
+    /** Does the same with a chosen resource. */
+    public String open(String resource) throws IOException {
+        bind(resource);
         String enabled = ask("<enable xmlns='urn:xmpp:sm:3' resume='true'/>", "<enabled [^>]*>");
         counted = read;
         return enabled.replaceAll(".* id='([^']*)'.*", "$1");
+    }
+
+    /** Opens a session without acknowledgements; the server chooses an empty resource. */
+    public void bind(String resource) throws IOException {
+        ask(
+                "<iq type='set' id='b'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'>"
+                        + (resource.isEmpty() ? "" : "<resource>" + resource + "</resource>")
+                        + "</bind></iq>",
+                "</iq>");
     }
 
     /** Sends a message, and waits until it is acknowledged. */

@@ -26,6 +26,10 @@ public final class ChatSite {
     /** Of all users in tests. */
     public static final String PASSWORD = "a password of tests";
 
+    /** Selects the ejabberd that {@code bin/install-test-tools --slow} unpacks. */
+    public static final String NEWER_EJABBERD =
+            "presence.ejabberd-prefix=/opt/understudy-test-tools/ejabberd/usr\n";
+
     private final Path directory;
 
     /** Makes certificate and key, unless they are there; a test without ejabberd is skipped. */

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PresenceSettingsTest {
 
@@ -56,5 +58,31 @@ class PresenceSettingsTest {
                         .getMessage();
 
         assertTrue(message.startsWith("presence.link-port and cluster.port "), message);
+    }
+
+    @Test
+    void theWebPortAndArchiveExpiryCanBeTurnedOff() throws IOException {
+        ChatFeatures features =
+                read(22001, "presence.web-port=Off\npresence.archive-retention-days=off")
+                        .features();
+
+        assertTrue(features.webPort().isEmpty());
+        assertTrue(features.archiveRetention().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "presence.web-port=5222",
+                "presence.web-port=no",
+                "presence.upload-url=http://chat.example.org/upload",
+                "presence.upload-max-mb=0",
+                "presence.push-services=https://push.example.org"
+            })
+    void aWrongFeatureSettingIsRefusedWithItsKey(String line) {
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> read(22001, line)).getMessage();
+
+        assertTrue(message.startsWith(line.split("=", 2)[0] + " "), message);
     }
 }

@@ -130,6 +130,8 @@ class RequirementsPageTest {
                         "alpha");
         put("`presence.port`", presence.port());
         put("`presence.link-port`", presence.linkPort());
+        put("`presence.web-port`", presence.features().webPort().getAsInt());
+        put("`presence.s2s-port`", presence.features().serverPort());
     }
 
     private Path file(String settings) throws IOException {

@@ -1,0 +1,206 @@
+package io.understudy.ejb.presence;
+
+import static io.understudy.ejb.presence.ChatPair.DOMAIN;
+import static io.understudy.ejb.presence.PresenceBench.A;
+import static io.understudy.ejb.presence.PresenceBench.ALPHA;
+import static io.understudy.ejb.presence.PresenceBench.B;
+import static io.understudy.ejb.presence.PresenceBench.BETA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Group chat (XEP-0045). The rooms start on alpha. */
+interface RoomScenarios {
+
+    String MUC = "http://jabber.org/protocol/muc";
+    String SUBJECT = "<subject[ />]";
+
+    ChatPair pair();
+
+    private static String room(String name) {
+        return name + "@conference." + DOMAIN;
+    }
+
+    private static void join(ChatDevice device, String room, String nick, String options)
+            throws IOException {
+        device.stream.ask(
+                "<presence to='%s/%s'><x xmlns='%s'>%s</x></presence>"
+                        .formatted(room, nick, MUC, options),
+                SUBJECT + "|type='error'");
+    }
+
+    private static void say(ChatDevice device, String room, String text) throws IOException {
+        device.send("groupchat", room, UUID.randomUUID().toString(), "<body>" + text + "</body>");
+    }
+
+    private static void configure(ChatDevice owner, String room, Map<String, String> options)
+            throws IOException {
+        StringBuilder form =
+                new StringBuilder(
+                        "<field var='FORM_TYPE'><value>" + MUC + "#roomconfig</value></field>");
+        options.forEach(
+                (key, value) ->
+                        form.append(
+                                "<field var='muc#roomconfig_%s'><value>%s</value></field>"
+                                        .formatted(key, value)));
+        owner.ok(
+                "set",
+                room,
+                "<query xmlns='"
+                        + MUC
+                        + "#owner'><x xmlns='jabber:x:data' type='submit'>"
+                        + form
+                        + "</x></query>");
+    }
+
+    private static void administer(ChatDevice owner, String room, String item) throws IOException {
+        owner.ok("set", room, "<query xmlns='" + MUC + "#admin'><item " + item + "/></query>");
+    }
+
+    @Test
+    default void aRoomSurvivesAKillWithItsSettingsAndHistory() throws Exception {
+        String room = room("ops");
+        ChatDevice ann = pair().online("ann", "desk", A);
+        ChatDevice bob = pair().online("bob", "desk", B);
+        join(ann, room, "ann", "");
+        configure(
+                ann,
+                room,
+                Map.of("persistentroom", "0", "passwordprotectedroom", "1", "roomsecret", "open"));
+        join(bob, room, "bob", "<password>open</password>");
+        ann.send("groupchat", room, "s", "<subject>on call</subject>");
+        ann.send("groupchat", room, "unacknowledged", "<body>before</body>");
+        bob.sees("on call");
+
+        pair().bench.kill(ALPHA);
+        say(bob, room, "while no server has the room");
+        pair().bench.activate(BETA);
+        pair().bench.serve(BETA, A);
+
+        ChatDevice cy = pair().online("cy", "desk", A);
+        bob.stream.await("on call");
+        assertTrue(cy.iq("set", room, "<query xmlns='urn:xmpp:mam:2'/>").contains("<forbidden"));
+        join(cy, room, "cy", "");
+        cy.sees("<not-authorized");
+        ChatDevice again = pair().connect("ann", A);
+        again.stream.ask(ann.resumption(), "<failed");
+        again.open("desk").appear(0);
+        join(again, room, "ann", "<password>open</password>");
+        again.send("groupchat", room, "unacknowledged", "<body>before</body>");
+        say(again, room, "after");
+        List<String> all = List.of("before", "while no server has the room", "after");
+        assertEquals(all, again.textsUpTo("after"));
+        assertEquals(all, bob.textsUpTo("after"));
+        assertEquals(all, bob.archive(room));
+        again.sees("affiliation='owner'");
+        again.sees("<subject>on call");
+        again.sees("from='" + room + "/bob'");
+    }
+
+    @Test
+    default void occupantsTalkAcrossACutLinkAndSeeOneAnotherAfterTheRoomHasMoved()
+            throws Exception {
+        String room = room("值班");
+        ChatDevice ann = pair().online("ann", "desk", A);
+        ChatDevice bob = pair().online("bob", "desk", B);
+        join(ann, room, "ann", "");
+        join(bob, room, "小波", "");
+
+        pair().bench.link(false);
+        say(ann, room, "one");
+        say(bob, room, "two");
+        assertEquals(List.of("one", "two"), ann.textsUpTo("two"));
+        assertTrue(
+                bob.iq("get", room, "<query xmlns='http://jabber.org/protocol/disco#info'/>")
+                        .contains("<remote-server-timeout"));
+        pair().bench.link(true);
+        bob.stream.await(SUBJECT);
+        pair().bench.activate(BETA);
+        bob.stream.await(SUBJECT);
+        ann.stream.await(SUBJECT);
+
+        ann.send("chat", room + "/小波", "w", "<body>whisper</body>");
+        bob.sees("whisper");
+        say(bob, room, "last");
+        assertEquals(List.of("one", "two", "whisper", "last"), bob.textsUpTo("last"));
+        assertEquals(List.of("one", "two", "last"), ann.textsUpTo("last"));
+    }
+
+    @Test
+    default void visitorsAndStrangersCannotWriteAndABannedUserReadsNoMore() throws Exception {
+        String room = room("strict");
+        ChatDevice ann = pair().online("ann", "desk", A);
+        ChatDevice bob = pair().online("bob", "desk", B);
+        ChatDevice cy = pair().online("cy", "desk", B);
+        join(ann, room, "ann", "");
+        configure(ann, room, Map.of("moderatedroom", "1"));
+        join(bob, room, "bob", "");
+
+        say(cy, room, "stranger");
+        cy.sees("<not-acceptable");
+        administer(ann, room, "nick='bob' role='visitor'");
+        bob.sees("role='visitor'");
+        say(bob, room, "visitor");
+        bob.sees("<forbidden");
+        administer(ann, room, "jid='bob@" + DOMAIN + "' affiliation='outcast'");
+        bob.sees("code='301'");
+        say(ann, room, "secret");
+
+        assertEquals(List.of("secret"), ann.textsUpTo("secret"));
+        ann.chat("bob", "last");
+        assertEquals(List.of("last"), bob.textsUpTo("last"));
+        assertTrue(bob.iq("set", room, "<query xmlns='urn:xmpp:mam:2'/>").contains("<forbidden"));
+    }
+
+    @Test
+    default void anInvitationWaitsAndHistoryFollowsTheRequestAndEndsWithTheRoom() throws Exception {
+        String room = room("lunch");
+        ChatDevice ann = pair().online("ann", "desk", B);
+        // The first message does not wait for the end of the join.
+        ann.stream.say(
+                "<presence to='%s/ann'><x xmlns='%s'/></presence>".formatted(room, MUC)
+                        + "<message type='groupchat' to='"
+                        + room
+                        + "'><body>one</body></message>");
+        ann.sees("<body>one");
+        say(ann, room, "two");
+        say(ann, room, "three");
+        assertEquals(List.of("one", "two", "three"), ann.textsUpTo("three"));
+        ann.send(
+                "normal",
+                room,
+                "i",
+                "<x xmlns='" + MUC + "#user'><invite to='bob@" + DOMAIN + "'/></x>");
+        PresenceBench.until("the invitation waits", () -> pair().bench.state().waiting() == 1);
+
+        ChatDevice bob = pair().online("bob", "desk", A);
+        bob.sees("<invite ");
+        join(bob, room, "bob", "<history maxstanzas='2'/>");
+        assertEquals(
+                List.of("two", "three"),
+                bob.textsUpTo("three").stream().filter(text -> !text.contains("invites")).toList());
+        assertTrue(
+                bob.ok(
+                                "get",
+                                "conference." + DOMAIN,
+                                "<query xmlns='http://jabber.org/protocol/disco#items'/>")
+                        .contains(room));
+
+        ann.ok("set", room, "<query xmlns='" + MUC + "#owner'><destroy/></query>");
+        PresenceBench.until(
+                "the room is gone",
+                () ->
+                        pair().postgres
+                                .query("SELECT count(*) FROM muc_room WHERE name = 'lunch'")
+                                .equals("0"));
+        ChatDevice cy = pair().online("cy", "desk", A);
+        cy.iq("get", room, "<query xmlns='http://jabber.org/protocol/disco#info'/>");
+        join(cy, room, "cy", "");
+        assertEquals(List.of(), cy.archive(room));
+    }
+}

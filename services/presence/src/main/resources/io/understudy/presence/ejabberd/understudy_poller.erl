@@ -1,0 +1,29 @@
+%% Periodically reads from the database what the link between the servers may have failed to carry.
+-module(understudy_poller).
+
+-export([start/0]).
+
+-define(INTERVAL_MILLIS, 2000).
+
+-spec start() -> true.
+start() -> mod_understudy:keep(?MODULE, fun() -> loop([], [], []) end).
+
+loop(Rooms, RosterChanges, Nodes) ->
+    timer:sleep(?INTERVAL_MILLIS),
+    understudy_departed:expire(),
+    Now = nodes(),
+    case understudy_homes:has_sessions() of
+        true ->
+            understudy_delivery:poll(),
+            %% One more round after the link is back covers its last moments.
+            WasDown = Nodes == [] orelse Now == [],
+            WasDown andalso mod_privacy_understudy:forget(),
+            loop(understudy_room_messages:poll(Rooms),
+                 case WasDown of
+                     true -> understudy_roster_sync:poll(RosterChanges);
+                     false -> RosterChanges
+                 end,
+                 Now);
+        false ->
+            loop(Rooms, RosterChanges, Now)
+    end.
