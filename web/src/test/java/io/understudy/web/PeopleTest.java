@@ -14,8 +14,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,45 @@ class PeopleTest {
         assertEquals(202, posts(browser, "/instances/nms/switchover", "{}").statusCode());
         assertTrue(server.node.commands.get(0).by().startsWith("li.wei from 127."));
         RestTest.problem(403, ErrorCode.FORBIDDEN, asks(browser, "/people/accounts"));
+    }
+
+    @Test
+    void serverInfoListsSessionsAndTrapDestinationsOnlyForThosePermitted() throws Exception {
+        make("li.wei", "viewer");
+        make("ann", "administrator");
+        Map<String, Object> manager =
+                Map.of(
+                        "name",
+                        "nms",
+                        "kind",
+                        "snmp",
+                        "address",
+                        "192.0.2.9:162",
+                        "version",
+                        "v2c",
+                        "community",
+                        "community-secret");
+        server.notices.change(Map.of("destinations", List.of(manager)), Optional.empty(), "test");
+        Browser viewer = Browser.of(signIn("li.wei", PASSWORD));
+        Browser administrator = Browser.of(signIn("ann", PASSWORD));
+
+        JsonNode restricted = JSON.readTree(asks(viewer, "/node/server-info").body());
+        JsonNode full = JSON.readTree(asks(administrator, "/node/server-info").body());
+        assertEquals(
+                200, server.send(viewer.on(server.securely("/session")).DELETE()).statusCode());
+        JsonNode later = JSON.readTree(asks(administrator, "/node/server-info").body());
+
+        assertEquals(List.of("1", "1"), restricted.findValuesAsText("value"));
+        List<String> values = full.findValuesAsText("value");
+        assertEquals(List.of("2", "192.0.2.9:162"), values.subList(0, 2));
+        assertEquals(List.of("li.wei", "ann"), List.of(values.get(3), values.get(8)));
+        long age =
+                Duration.between(
+                                OffsetDateTime.parse(values.get(5)),
+                                OffsetDateTime.parse(values.get(6)))
+                        .toDays();
+        assertEquals(0, age);
+        assertFalse(later.toString().contains("li.wei"), later::toString);
     }
 
     @Test

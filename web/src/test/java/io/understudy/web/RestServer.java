@@ -366,7 +366,7 @@ final class RestServer implements AutoCloseable {
         }
 
         @Override
-        protected Optional<Alerts> ifPresent() {
+        public Optional<Alerts> ifPresent() {
             return Optional.of(notices);
         }
     }

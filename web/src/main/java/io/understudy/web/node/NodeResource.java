@@ -3,6 +3,9 @@ package io.understudy.web.node;
 import io.understudy.core.view.InfoView;
 import io.understudy.node.face.Readiness;
 import io.understudy.node.face.RefusedException;
+import io.understudy.web.notice.NoticeSource;
+import io.understudy.web.security.AccessGate;
+import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,6 +28,8 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 public class NodeResource {
 
     @Inject private NodeSource source;
+    @Inject private NoticeSource alerts;
+    @Inject private AccessGate gate;
 
     /** Returns what /health answers, with the words that are not for everybody. */
     @GET
@@ -56,8 +61,12 @@ public class NodeResource {
     @Operation(
             summary = "Get the fields of a health-monitor pair's `getserverinfo`",
             description = "A null value does not apply here.")
-    public InfoView serverInfo() throws RefusedException {
-        return source.node().infos().serverInfo();
+    public InfoView serverInfo(@Context SecurityContext caller) throws RefusedException {
+        return ServerInfoDetails.add(
+                source.node().infos().serverInfo(),
+                gate.activeSessions(),
+                alerts.ifPresent(),
+                Caller.of(caller));
     }
 
     /** Begins an orderly stop. */

@@ -31,7 +31,7 @@ public class NoticeSource {
     }
 
     /** Returns the notices, if there are any. */
-    protected Optional<Alerts> ifPresent() {
+    public Optional<Alerts> ifPresent() {
         return found.isResolvable() ? found.get().notices() : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.understudy.web.security;
 
 import io.understudy.access.account.model.ApiToken;
 import io.understudy.access.api.AccessServices;
+import io.understudy.access.api.AuthenticatedUser;
 import io.understudy.access.api.LoginSessions;
 import io.understudy.access.role.Rights;
 import io.understudy.core.text.Phrase;
@@ -10,7 +11,9 @@ import io.understudy.web.Api;
 import io.understudy.web.node.NodeSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +28,8 @@ public class AccessGate {
 
     /** What a caller may call itself; it is noted beside the address, not trusted. */
     private static final Pattern SAID = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
+
+    private final RecentSessions recent = new RecentSessions(Clock.systemUTC());
 
     @Inject private AdminToken token;
     @Inject private FailedAttempts failed;
@@ -83,10 +88,22 @@ public class AccessGate {
         if (asked.ticket() == null) {
             throw refused(ErrorCode.UNAUTHENTICATED, asked, "request-without-token");
         }
-        return signIns()
-                .flatMap(s -> s.session(asked.ticket(), asked.half(), asked.personThere()))
-                .map(person -> Caller.of(person, asked.address()))
-                .orElseThrow(() -> refused(ErrorCode.UNAUTHENTICATED, asked, "session-has-ended"));
+        AuthenticatedUser user =
+                signIns()
+                        .flatMap(s -> s.session(asked.ticket(), asked.half(), asked.personThere()))
+                        .orElseThrow(
+                                () ->
+                                        refused(
+                                                ErrorCode.UNAUTHENTICATED,
+                                                asked,
+                                                "session-has-ended"));
+        recent.record(user, asked);
+        return Caller.of(user, asked.address());
+    }
+
+    /** Returns the valid console sessions that have used this node. */
+    public List<RecentSessions.Session> activeSessions() {
+        return signIns().map(recent::valid).orElse(List.of());
     }
 
     private Optional<LoginSessions> signIns() {

@@ -258,7 +258,18 @@ public final class RememberingNode
 
     @Override
     public InfoView serverInfo() {
-        return new InfoView("SERVER_INFO", "alpha", "2026-01-01T00:00:00Z", false, List.of());
+        return new InfoView(
+                "SERVER_INFO",
+                "alpha",
+                "2026-01-01T00:00:00Z",
+                false,
+                List.of(
+                        new InfoView.Section(
+                                "server-sessions",
+                                0,
+                                List.of(
+                                        new InfoView.Field("sessions", null),
+                                        new InfoView.Field("trap-destinations", null)))));
     }
 
     @Override

@@ -1,9 +1,16 @@
 package io.understudy.core.info;
 
+import io.understudy.core.config.database.CopyPlan;
+import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.InfoView;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +48,11 @@ public final class ServerInfo {
             int eventDays) {}
 
     /** Returns the information; what has no counterpart here is there without a value. */
-    public static InfoView of(NodeConfiguration node, ClusterView view, Surroundings around) {
+    public static InfoView of(
+            NodeConfiguration node,
+            ClusterView view,
+            List<GroupConfiguration> groups,
+            Surroundings around) {
         List<ClusterView.Instance> instances =
                 view.groups().stream().flatMap(g -> g.instances().stream()).toList();
         String self = node.name().value();
@@ -51,7 +62,7 @@ public final class ServerInfo {
                         .filter(s -> s.node().equals(self))
                         .toList();
         List<InfoView.Section> sections = new ArrayList<>();
-        sections.add(configuration(node, view, around));
+        sections.add(configuration(node, view, groups, around));
         for (ClusterView.Service service : services) {
             sections.add(service(service, sections.size()));
         }
@@ -75,7 +86,10 @@ public final class ServerInfo {
     }
 
     private static InfoView.Section configuration(
-            NodeConfiguration node, ClusterView view, Surroundings around) {
+            NodeConfiguration node,
+            ClusterView view,
+            List<GroupConfiguration> groups,
+            Surroundings around) {
         return new Fields()
                 .add("product-name", "Understudy")
                 .add("version", view.version())
@@ -90,8 +104,29 @@ public final class ServerInfo {
                 .add("log-level", around.logLevel())
                 .add("event-days", around.eventDays())
                 .none("session-timeout-minutes")
-                .none("database-backup-days")
+                .add("database-backup-days", backupDays(node, groups))
                 .section("server-configuration");
+    }
+
+    /** Returns the longest time between two scheduled backups of this node's instances. */
+    private static Optional<String> backupDays(
+            NodeConfiguration node, List<GroupConfiguration> groups) {
+        return groups.stream()
+                .flatMap(group -> group.instances().stream())
+                .filter(instance -> instance.concerns(node.name()))
+                .flatMap(instance -> instance.copies().stream())
+                .filter(plan -> plan.mode() != CopyPlan.Mode.OFF)
+                .flatMap(plan -> Schedule.of(plan.schedule()).longestPause().stream())
+                .max(Comparator.naturalOrder())
+                .map(
+                        pause ->
+                                BigDecimal.valueOf(pause.toMinutes())
+                                        .divide(
+                                                BigDecimal.valueOf(Duration.ofDays(1).toMinutes()),
+                                                3,
+                                                RoundingMode.UP)
+                                        .stripTrailingZeros()
+                                        .toPlainString());
     }
 
     private static InfoView.Section service(ClusterView.Service service, int number) {

@@ -10,6 +10,8 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.group.QuorumLoss;
+import io.understudy.core.config.groupfile.GroupFile;
+import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.instance.InstanceName;
@@ -24,6 +26,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The fields stand in the order of the reference; what has no counterpart has no value. */
 class InfoTest {
@@ -114,6 +118,49 @@ class InfoTest {
     @Test
     void theFieldsOfServerInfoStandInTheReferencesOrder() {
         assertEquals(flat(SERVER_FIELDS), order(server()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"02:00, 1", "every 6h, 0.25", "0 3 * * 0, 7", "off,"})
+    void serverInfoHasTheDaysBetweenBackups(String schedule, String days) throws Exception {
+        Map<String, Object> instance =
+                Map.of(
+                        "name", "nms",
+                        "services",
+                                List.of(
+                                        Map.of(
+                                                "name",
+                                                "web",
+                                                "kind",
+                                                "process",
+                                                "start",
+                                                List.of("true"))),
+                        "databases",
+                                List.of(
+                                        Map.of(
+                                                "name",
+                                                "nms",
+                                                "engine",
+                                                "postgresql",
+                                                "protection",
+                                                "synchronous",
+                                                "copies",
+                                                true)),
+                        "copies", Map.of("schedule", schedule));
+        GroupConfiguration group =
+                GroupFile.read(
+                                Map.of(
+                                        "group",
+                                        "campus",
+                                        "nodes",
+                                        List.of("alpha", "beta"),
+                                        "instances",
+                                        List.of(instance)),
+                                ValidationContext.unknown())
+                        .orThrow()
+                        .get(0);
+
+        assertEquals(days, value(server(List.of(group)), 0, "database-backup-days"));
     }
 
     @Test
@@ -223,9 +270,14 @@ class InfoTest {
     }
 
     private static InfoView server() {
+        return server(List.of());
+    }
+
+    private static InfoView server(List<GroupConfiguration> groups) {
         return ServerInfo.of(
                 node(),
                 view(),
+                groups,
                 new ServerInfo.Surroundings(
                         machine(),
                         "2026-11-20T08:00:00Z",

@@ -112,6 +112,7 @@ public final class NodeInfos implements AutoCloseable, Infos {
         return ServerInfo.of(
                 node,
                 seen,
+                groups.get(),
                 new ServerInfo.Surroundings(
                         machine,
                         started.toString(),
