@@ -47,6 +47,15 @@
       <groupId>io.understudy</groupId>
       <artifactId>understudy-presence</artifactId>
     </dependency>
+    <!-- The chat users of the demo. -->
+    <dependency>
+      <groupId>org.igniterealtime.smack</groupId>
+      <artifactId>smack-tcp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.igniterealtime.smack</groupId>
+      <artifactId>smack-java8</artifactId>
+    </dependency>
     <!-- The guard's netlink and packet sockets. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>

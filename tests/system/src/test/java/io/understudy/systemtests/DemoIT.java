@@ -108,6 +108,24 @@ class DemoIT {
 
     @Test
     @Tag("slow")
+    void twoUsersChatThroughAKillOfTheActiveNode() throws Exception {
+        start("demo", "--presence", "--headless");
+        demo.await("(READY) ");
+        assertTrue(
+                Files.readString(Path.of(demo.await("XMPP \\S+ \\d+ chat.example.org (\\S+)\n")))
+                        .contains("CERTIFICATE"));
+        assertTrue(Files.exists(Path.of(demo.await("CHATUSER bob (\\S+)\n"))));
+        demo.await("Chat: ([1-9]\\d*) messages acknowledged");
+
+        Host.signal("KILL", Long.parseLong(demo.await("kill -9 (\\d+)")));
+
+        demo.await(
+                "(?s)(online again).*Chat: .*Chat: (\\d+) messages acknowledged, \\2 received, 0 duplicates");
+        demo.stopAndCheck();
+    }
+
+    @Test
+    @Tag("slow")
     void twoServersSurviveKillsOfEitherNodeAndWithoutTheShareNeedAnOperator() throws Exception {
         start("demo", "--two-servers", "--headless");
         String tickets = demo.await("curl -d hello (\\S+)");

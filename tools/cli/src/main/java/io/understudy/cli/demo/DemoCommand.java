@@ -10,10 +10,12 @@ import io.understudy.cli.node.Ports;
 import io.understudy.cli.show.Page;
 import io.understudy.cli.show.StatusScreen;
 import io.understudy.core.view.ClusterView;
+import io.understudy.presence.ejabberd.EjabberdInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +64,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--licences")
     private boolean licences;
 
+    @Option(names = "--presence")
+    private boolean presence;
+
     /** Tests run several demos at once. */
     @Option(names = "--network", hidden = true, defaultValue = "127.77.0")
     private String network;
@@ -85,10 +90,19 @@ public final class DemoCommand implements Callable<Integer> {
         if (licences && cold) {
             throw console.failure(ExitCode.USAGE, "demo.licences.cold");
         }
+        if (presence && cold) {
+            throw console.failure(ExitCode.USAGE, "demo.presence.cold");
+        }
+        if (presence && !EjabberdInstallation.isInstalled()) {
+            throw console.failure(ExitCode.FAILED, "demo.presence.no-ejabberd");
+        }
         Distribution distribution = Distribution.find(console);
         DemoLayout layout = layout();
         try {
             layout.write(distribution, command, cold, aaa, licences);
+            if (presence) {
+                new ChatLayout(layout).write(distribution, Clock.systemUTC());
+            }
             checkPorts(layout);
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "demo.directory", layout.directory(), e);
@@ -148,6 +162,11 @@ public final class DemoCommand implements Callable<Integer> {
                     products.begin();
                     products.goOn();
                     stories.add(products::line);
+                }
+                if (presence) {
+                    ChatStory chat = new ChatStory(demo, console, this::tell);
+                    chat.start();
+                    stories.add(chat::line);
                 }
                 watch(demo);
             }

@@ -207,7 +207,7 @@ record DemoLayout(Path directory, String network, int portBase, boolean twoServe
                         "password-file=" + databasePassword(NODES.get(0))));
     }
 
-    private static void writeKey(Path file) throws IOException {
+    static void writeKey(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         if (!Files.exists(file)) {
             byte[] key = new byte[32];
@@ -256,7 +256,7 @@ record DemoLayout(Path directory, String network, int portBase, boolean twoServe
         Files.writeString(file, text + "\n");
     }
 
-    private static List<String> partLines(Distribution distribution, String part, Path settings) {
+    static List<String> partLines(Distribution distribution, String part, Path settings) {
         List<String> command =
                 List.of(
                         Distribution.java(),

@@ -21,6 +21,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-devices",
                     "io.understudy.cli.text.messages-database",
                     "io.understudy.cli.text.messages-files",
+                    "io.understudy.cli.text.messages-presence",
                     "io.understudy.cli.text.messages-databases");
 
     private static final Pattern PLACE = Pattern.compile("\\{([0-9])}");
