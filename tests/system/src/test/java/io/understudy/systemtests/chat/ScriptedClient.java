@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.junit.jupiter.api.Assumptions;
 
-/** A client in {@code tests/system/clients}, run by Node.js: it takes lines and gives lines. */
+/**
+ * A client in {@code tests/system/clients}, run by Node.js or Python: it takes lines and gives
+ * lines.
+ */
 public final class ScriptedClient implements AutoCloseable {
 
     private static final Path SOURCES = Path.of("clients");
@@ -36,14 +39,10 @@ public final class ScriptedClient implements AutoCloseable {
         install();
         List<String> command =
                 new ArrayList<>(
-                        List.of(
-                                "node",
-                                "--experimental-websocket",
-                                "--no-warnings",
-                                script,
-                                host,
-                                Integer.toString(port),
-                                ChatSite.DOMAIN));
+                        script.endsWith(".py")
+                                ? List.of("/usr/bin/python3", "-u")
+                                : List.of("node", "--experimental-websocket", "--no-warnings"));
+        command.addAll(List.of(script, host, Integer.toString(port), ChatSite.DOMAIN));
         command.addAll(List.of(arguments));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(INSTALLED.toFile()).redirectErrorStream(true);
@@ -62,7 +61,8 @@ public final class ScriptedClient implements AutoCloseable {
         reader.start();
     }
 
-    private static synchronized void install() throws IOException, InterruptedException {
+    /** Installs the scripts and their libraries, which needs the network the first time. */
+    public static synchronized void install() throws IOException, InterruptedException {
         Assumptions.assumeTrue(
                 shell(
                                 "node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' && npm -v",
@@ -71,7 +71,13 @@ public final class ScriptedClient implements AutoCloseable {
                 "this host has no Node.js 20 with npm");
         Files.createDirectories(INSTALLED);
         for (String name :
-                List.of("package.json", "package-lock.json", "chatter.mjs", "crowd.mjs")) {
+                List.of(
+                        "package.json",
+                        "package-lock.json",
+                        "chatter.mjs",
+                        "crowd.mjs",
+                        "device.mjs",
+                        "device.py")) {
             Files.copy(
                     SOURCES.resolve(name),
                     INSTALLED.resolve(name),

@@ -5,18 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
+import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
+import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.NodeApi;
 import io.understudy.systemtests.PartServices;
+import io.understudy.systemtests.chat.Conversation;
+import io.understudy.systemtests.chat.ScriptedClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users on a host of their own, at addresses that the kernels move. */
 @Tag("system")
@@ -29,8 +39,9 @@ class ChatIT {
     private static final String SECOND = "10.77.0.101";
     private static final int PORT = 5222;
 
-    @AfterAll
-    static void close(LabExtension.Shared shared) {
+    /** Each test needs a cluster without users. */
+    @AfterEach
+    void close(LabExtension.Shared shared) {
         shared.close();
     }
 
@@ -43,41 +54,139 @@ class ChatIT {
                 });
     }
 
-    private static void chatThroughALossOfPower(Lab lab) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", ChatSite.NEWER_EJABBERD})
+    void allDevicesEndWithTheSameHistoryThroughEveryFault(String settings, Lab lab)
+            throws Exception {
+        ScriptedClient.install();
+        lab.asClient(
+                () -> {
+                    converse(lab, enable(lab, settings, List.of("ann", "bob")));
+                    return null;
+                });
+    }
+
+    private static void converse(Lab lab, ChatSite site) throws Exception {
         Cluster cluster = lab.cluster();
-        cluster.bringHome();
-        ChatSite site = new ChatSite(cluster.layout().directory().resolve("site"));
-        String users = "      - { name: users, kind: users, delay: 30s }\n";
-        cluster.apply(
-                PartServices.with(
-                                        lab.group("delay: 5s, restarts: 3"),
-                                        "presence",
-                                        site.settings(""))
-                                .replace("active-standby", "balanced")
-                                .replace("timers: fast", "timers: { start-limit: 2m }")
-                                .replace("    databases:\n", users + "    databases:\n")
-                        + "  - name: second\n    addresses: [\""
-                        + SECOND
-                        + "/24\"]\n    services:\n"
-                        + users);
-        NodeApi beta = cluster.node(Layout.BETA);
+        try (Conversation chat = new Conversation(site, Lab.VIRTUAL_4, SECOND)) {
+            chat.through(
+                    "kill -9",
+                    () -> {
+                        Host.signal("KILL", cluster.server(Layout.ALPHA));
+                        cluster.awaitServing(Layout.BETA, LIMIT);
+                        cluster.awaitWhole(Layout.BETA);
+                    });
+            chat.through("a failback", cluster::bringHome);
+            awaitNoClientAtOwnAddress(lab);
+            String download = upload(lab, site);
+            chat.through(
+                    "a power loss",
+                    () -> {
+                        lab.cutPower(Layout.ALPHA);
+                        cluster.awaitServing(Layout.BETA, LIMIT);
+                    });
+            assertEquals("uploaded", curl(site, download));
+            chat.through(
+                    "the return and a failback",
+                    () -> {
+                        lab.restorePower(Layout.ALPHA);
+                        cluster.bringHome();
+                    });
+            chat.through(
+                    "a cut link",
+                    () -> {
+                        lab.separateNodes();
+                        awaitLink(cluster, "false");
+                    });
+            int messages =
+                    chat.through(
+                            "the repair",
+                            () -> {
+                                lab.pass();
+                                awaitLink(cluster, "true");
+                            });
+            System.out.println("presence: four devices have the same " + messages + " messages");
+        }
+    }
+
+    private static void awaitLink(Cluster cluster, String linked) {
         PartServices.await(
-                beta,
+                cluster.node(Layout.ALPHA),
                 "presence",
                 LIMIT,
-                state ->
-                        state.findValuesAsText("linked").equals(List.of("true", "true"))
-                                && state.findValues("serves").stream()
-                                        .allMatch(homes -> homes.size() == 1));
-        for (String name : List.of("reader", "writer")) {
+                state -> state.findValuesAsText("linked").contains(linked));
+    }
+
+    /** Reads the client host's TCP connections from its kernel. */
+    private static void awaitNoClientAtOwnAddress(Lab lab) {
+        String own = lab.cluster().layout().address(Layout.ALPHA) + ":" + PORT;
+        Await.until(
+                "no client is left at " + own,
+                LIMIT,
+                () -> "",
+                () -> run("ss", "-Htn", "state", "established", "dst", own).isBlank());
+    }
+
+    /** Uploads a file, and returns its URL. */
+    private static String upload(Lab lab, ChatSite site) throws Exception {
+        try (BareStream ann = session(site, "ann", Lab.VIRTUAL_4)) {
+            ann.bind("upload");
+            String slot =
+                    ann.ask(
+                            "<iq type='get' id='u' to='upload."
+                                    + ChatSite.DOMAIN
+                                    + "'><request xmlns='urn:xmpp:http:upload:0' filename='a.txt' size='8'/></iq>",
+                            "<slot .*</slot>");
             assertEquals(
-                    200,
-                    beta.part(
-                                    "POST",
-                                    "presence/users/" + name,
-                                    "{\"password\":\"" + ChatSite.PASSWORD + "\"}")
-                            .status());
+                    "",
+                    curl(
+                            site,
+                            "-X",
+                            "PUT",
+                            "-d",
+                            "uploaded",
+                            slot.replaceAll(".*<put url='([^']*)'.*", "$1")));
+            Path replica =
+                    lab.cluster().layout().data(Layout.BETA).resolve("presence-uploads/files");
+            Await.until(
+                    "the standby's replicated directory has the file",
+                    LIMIT,
+                    () -> "",
+                    () -> run("ls", replica.toString()).matches("\\p{XDigit}{64}\n"));
+            return slot.replaceAll(".*<get url='([^']*)'.*", "$1");
         }
+    }
+
+    private static String curl(ChatSite site, String... arguments) {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "curl",
+                                "-sS",
+                                "--noproxy",
+                                "*",
+                                "-m",
+                                "30",
+                                "--cacert",
+                                site.authority().toString(),
+                                "--resolve",
+                                ChatSite.DOMAIN + ":5443:" + Lab.VIRTUAL_4));
+        command.addAll(List.of(arguments));
+        return run(command.toArray(String[]::new));
+    }
+
+    private static String run(String... command) {
+        try {
+            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void chatThroughALossOfPower(Lab lab) throws Exception {
+        Cluster cluster = lab.cluster();
+        ChatSite site = enable(lab, "", List.of("reader", "writer"));
         try (BareStream writer = session(site, "writer", SECOND);
                 BareStream reader = session(site, "reader", Lab.VIRTUAL_4)) {
             writer.open();
@@ -106,6 +215,48 @@ class ChatIT {
                                 + " ms after the loss of power");
             }
         }
+    }
+
+    /** Returns when each node serves its home. Users get the homes in turn. */
+    private static ChatSite enable(Lab lab, String settings, List<String> names) throws Exception {
+        Cluster cluster = lab.cluster();
+        cluster.bringHome();
+        ChatSite site = new ChatSite(cluster.layout().directory().resolve("site"));
+        String users = "      - { name: users, kind: users, delay: 30s }\n";
+        cluster.apply(
+                PartServices.with(
+                                        lab.group("delay: 5s, restarts: 3"),
+                                        "presence",
+                                        site.settings(settings))
+                                .replace("active-standby", "balanced")
+                                .replace("timers: fast", "timers: { start-limit: 2m }")
+                                .replace(
+                                        "    databases:\n",
+                                        users
+                                                + "    files: [{ path: presence-uploads }]\n    databases:\n")
+                        + "  - name: second\n    addresses: [\""
+                        + SECOND
+                        + "/24\"]\n    services:\n"
+                        + users);
+        NodeApi beta = cluster.node(Layout.BETA);
+        PartServices.await(
+                beta,
+                "presence",
+                LIMIT,
+                state ->
+                        state.findValuesAsText("linked").equals(List.of("true", "true"))
+                                && state.findValues("serves").stream()
+                                        .allMatch(homes -> homes.size() == 1));
+        for (String name : names) {
+            assertEquals(
+                    200,
+                    beta.part(
+                                    "POST",
+                                    "presence/users/" + name,
+                                    "{\"password\":\"" + ChatSite.PASSWORD + "\"}")
+                            .status());
+        }
+        return site;
     }
 
     private static BareStream session(ChatSite site, String name, String address) throws Exception {
