@@ -1,6 +1,6 @@
 // One device of a user, on @xmpp/client. Like an ordinary client it enables carbon copies, joins a
 // room, and reads both archives after each new login.
-// Arguments: host, port, domain, user, resource, room. A port other than 5222 means WebSocket.
+// Arguments: host, port, domain, user, resource, room, and "websocket" or "tcp".
 // Standard input: "ADDRESS TEXT" sends a message. Standard output: "online", "acknowledged TEXT",
 // and "got ID TEXT" for each message that arrives in any way. The password is in CHAT_PASSWORD.
 
@@ -10,12 +10,12 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import { client, xml } from "@xmpp/client";
 
-const [host, port, domain, username, resource, room] = process.argv.slice(2);
+const [host, port, domain, username, resource, room, transport] = process.argv.slice(2);
 const MAM = "urn:xmpp:mam:2";
 const lookup = dns.lookup;
 dns.lookup = (name, ...rest) => lookup(name === domain ? host : name, ...rest);
 
-const service = port === "5222" ? `xmpp://${host}:${port}` : `wss://${domain}:${port}/ws`;
+const service = transport === "tcp" ? `xmpp://${host}:${port}` : `wss://${domain}:${port}/ws`;
 const xmpp = client({ service, domain, username, resource, password: process.env.CHAT_PASSWORD, timeout: 30000 });
 const outbox = [];
 const lastRead = new Map();
@@ -47,7 +47,13 @@ async function setUp() {
   await xmpp.send(xml("presence", { to: `${room}/${username}` }, join));
 }
 
-xmpp.on("error", (error) => console.error(String(error)));
+xmpp.on("error", (error) => {
+  console.error(String(error));
+  // The WebSocket of Node.js 20 reports a refused connection without closing, so the library would not retry.
+  if (transport !== "tcp" && xmpp.status === "connecting") {
+    setTimeout(() => xmpp.reconnect.reconnect().catch(() => {}), 1000);
+  }
+});
 xmpp.on("online", () => {
   needsSetUp = true;
   joined = false;

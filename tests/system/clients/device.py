@@ -1,4 +1,4 @@
-"""One device of a user, on slixmpp. Arguments, input and output are those of device.mjs."""
+"""One device of a user, on slixmpp over TCP. Arguments, input and output are as in device.mjs."""
 
 import asyncio
 import os
@@ -9,7 +9,7 @@ import slixmpp
 from slixmpp.exceptions import XMPPError
 
 STANZA_ID = "{urn:xmpp:sid:0}stanza-id"
-host, port, domain, user, resource, room = sys.argv[1:]
+host, port, domain, user, resource, room = sys.argv[1:7]
 
 
 class Device(slixmpp.ClientXMPP):
@@ -68,7 +68,7 @@ class Device(slixmpp.ClientXMPP):
             for result in answer["mam"]["results"]:
                 report(result["mam_result"]["forwarded"]["stanza"])
                 self.last_read[archive] = result["mam_result"]["id"]
-            complete = answer["mam_fin"]["complete"] == "true"
+            complete = answer["mam_fin"].xml.get("complete") == "true"
 
     def on_acknowledged(self, stanza):
         if stanza.name == "message" and self.unacknowledged.pop(stanza["id"], None):

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public final class Conversation implements AutoCloseable {
 
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String ROOM = "ops@conference." + ChatSite.DOMAIN;
     private static final long PAUSE_MILLIS = 150;
 
@@ -56,7 +56,16 @@ public final class Conversation implements AutoCloseable {
     private void add(
             ChatSite site, String script, String host, int port, String user, String resource)
             throws IOException, InterruptedException {
-        ScriptedClient client = new ScriptedClient(site, script, host, port, user, resource, ROOM);
+        ScriptedClient client =
+                new ScriptedClient(
+                        site,
+                        script,
+                        host,
+                        port,
+                        user,
+                        resource,
+                        ROOM,
+                        port == 5222 ? "tcp" : "websocket");
         devices.add(new Device(user, user + "/" + resource, client));
         Await.until(
                 user + "/" + resource + " is online",
