@@ -66,6 +66,7 @@ final class EjabberdConfiguration {
      */
     static String of(
             PresenceSettings settings,
+            String listenAddress,
             EjabberdInstallation installed,
             Path certificate,
             DatabaseAddress database,
@@ -106,7 +107,7 @@ final class EjabberdConfiguration {
                                 secret(Optional.of(Path.of(settings.database().passwordFile()))))
                 // Understudy creates the tables, and ejabberd must start without its database.
                 + (installed.updatesSchema() ? "update_sql_schema: false\n" : "")
-                + listeners(settings)
+                + listeners(settings, listenAddress)
                 + pushServices(settings.features().pushServices())
                 + MODULES
                 + optionalModules(settings.features(), uploadKey)
@@ -115,9 +116,9 @@ final class EjabberdConfiguration {
                         : "auth_method: [understudy]\n");
     }
 
-    private static String listeners(PresenceSettings settings) {
+    private static String listeners(PresenceSettings settings, String address) {
         String limits = "shaper: client, max_stanza_size: 262144";
-        String line = "  - {ip: " + quoted(settings.address()) + ", port: %d, module: %s}\n";
+        String line = "  - {ip: " + quoted(address) + ", port: %d, module: %s}\n";
         StringBuilder text = new StringBuilder("listen:\n");
         text.append(
                 line.formatted(

@@ -83,10 +83,11 @@ public final class EjabberdFiles {
      * Writes all files.
      *
      * @param address of this node, for the link
+     * @param listenAddress for clients
      * @return what starts ejabberd from them
      * @throws IOException if something is missing; the message says what to do
      */
-    public ProcessBuilder prepare(String address, DatabaseAddress database)
+    public ProcessBuilder prepare(String address, String listenAddress, DatabaseAddress database)
             throws IOException, InterruptedException {
         EjabberdInstallation installed = EjabberdInstallation.find(settings.ejabberdPrefix());
         InetAddress own = InetAddress.getByName(address);
@@ -104,6 +105,7 @@ public final class EjabberdFiles {
                         "ejabberd.yml",
                         EjabberdConfiguration.of(
                                         settings,
+                                        listenAddress,
                                         installed,
                                         certificate,
                                         database,

@@ -147,7 +147,10 @@ final class ServerKeeper implements Closeable {
             Ejabberd started =
                     new Ejabberd(
                             new EjabberdFiles(settings)
-                                    .prepare(told.ownAddress().orElseThrow(), database));
+                                    .prepare(
+                                            told.ownAddress().orElseThrow(),
+                                            settings.listenAddress(told.addresses()),
+                                            database));
             orders = new ServerOrders(started, settings, told, served, nanos);
             server = Optional.of(started);
             LOG.log(System.Logger.Level.INFO, "ejabberd {0} takes users", started.version());

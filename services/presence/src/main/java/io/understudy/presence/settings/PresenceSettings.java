@@ -147,6 +147,12 @@ public record PresenceSettings(
                 file.path("data.directory").orElse(state.getParent().resolveSibling("presence")));
     }
 
+    /** Returns where to listen: the IPv4 wildcard is widened if a virtual address is IPv6. */
+    public String listenAddress(List<String> virtualAddresses) {
+        boolean ipv6 = virtualAddresses.stream().anyMatch(one -> one.contains(":"));
+        return ipv6 && address.equals("0.0.0.0") ? "::" : address;
+    }
+
     private static ChatFeatures reserved(ChatFeatures features, ListenPorts ports, String address) {
         features.webPort()
                 .ifPresent(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,5 +85,14 @@ class PresenceSettingsTest {
                 assertThrows(IllegalArgumentException.class, () -> read(22001, line)).getMessage();
 
         assertTrue(message.startsWith(line.split("=", 2)[0] + " "), message);
+    }
+
+    @Test
+    void theDefaultAddressCoversAnIpv6VirtualAddress() throws IOException {
+        List<String> both = List.of("10.77.0.100", "fd00:77::100");
+
+        assertEquals("::", read(22001, "").listenAddress(both));
+        assertEquals("0.0.0.0", read(22001, "").listenAddress(List.of("10.77.0.100")));
+        assertEquals("10.77.0.1", read(22001, "presence.address=10.77.0.1").listenAddress(both));
     }
 }
