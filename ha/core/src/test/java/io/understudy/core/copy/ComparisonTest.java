@@ -173,7 +173,8 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
                         .of(List.of("nms"));
         assertEquals("FAILED", named(checks, "ROUND_TRIP").result());
         for (Check check : checks) {
-            assertTrue(check.mend().startsWith("beta did not respond (beta is down)"), check.mend());
+            assertTrue(
+                    check.mend().startsWith("beta did not respond (beta is down)"), check.mend());
             assertNull(check.there(), check::toString);
             if (!check.code().equals("ROUND_TRIP")) {
                 assertEquals("UNKNOWN", check.result(), check::toString);
@@ -214,7 +215,8 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
         List<Check> checks = new Comparison(here, there, link("")).of(List.of("nms"));
         assertEquals("FAILED", named(checks, "DATABASES").result());
         assertEquals(
-                "Make sure that beta can connect to nms: no connection. Start it.", named(checks, "DATABASES").mend());
+                "Make sure that beta can connect to nms: no connection. Start it.",
+                named(checks, "DATABASES").mend());
         assertEquals(
                 "First fix the error that the database check reports for nms on beta.",
                 named(checks, "ENGINE_VERSION").mend());

@@ -149,9 +149,7 @@ class LossPreviewTest {
         assertEquals(Outcome.TAKEN_OVER, after("alpha"));
         List<Sentence> said = LossPreview.sentences(view(), group(), instance());
         assertEquals("If witness fails now, alpha stays active.", said.get(2).text());
-        assertEquals(
-                "If alpha fails now, beta takes over within 3.5 s.",
-                said.get(0).text());
+        assertEquals("If alpha fails now, beta takes over within 3.5 s.", said.get(0).text());
         assertEquals("preview.SECOND", said.get(3).key());
     }
 

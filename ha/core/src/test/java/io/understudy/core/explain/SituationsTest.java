@@ -282,7 +282,9 @@ class SituationsTest {
         assertEquals("3 of 3 members are voting.", three.facts().get(0).text());
         ExplanationView five =
                 Seen.serving("alpha").others(2).explain(NO_AGES, part(alphaServes()));
-        assertEquals("3 of 3 voting members are voting; the cluster has 5 members.", five.facts().get(0).text());
+        assertEquals(
+                "3 of 3 voting members are voting; the cluster has 5 members.",
+                five.facts().get(0).text());
     }
 
     @Test

@@ -47,7 +47,9 @@ class HostPostgresTest {
     @Test
     void namesAnotherVersion() throws IOException {
         String said = look("17.5", "rwxr-xr-x").orElseThrow().sentence();
-        assertTrue(said.contains("which is PostgreSQL 17.5, but the databases here use PostgreSQL 18"), said);
+        assertTrue(
+                said.contains("which is PostgreSQL 17.5, but the databases here use PostgreSQL 18"),
+                said);
     }
 
     @Test
