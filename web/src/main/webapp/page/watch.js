@@ -78,6 +78,8 @@ export async function watchEvents({ model, filter = "", most, draw }) {
 async function readStream(query, take) {
   const silence = new AbortController();
   let timer = setTimeout(() => silence.abort(), STREAM_SILENCE);
+  // A page in the back/forward cache would keep one of the browser's six connections.
+  addEventListener("pagehide", () => silence.abort(), { signal: silence.signal });
   try {
     const answer = await fetch(`api/v1/events/stream?${query}`, { headers: credentials(), signal: silence.signal });
     if (!answer.ok) {
@@ -100,5 +102,6 @@ async function readStream(query, take) {
     }
   } finally {
     clearTimeout(timer);
+    silence.abort();
   }
 }
