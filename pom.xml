@@ -7,7 +7,7 @@
   <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Understudy</name>
-  <description>Keeps a service alive on two servers: one plays, the other knows the part.</description>
+  <description>High availability for two Linux servers.</description>
 
   <modules>
     <module>tests/support</module>

@@ -28,7 +28,7 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
         /** The app server stands still; its guard lives and ends it when the standby asks. */
         HANGS("active hangs, its guard lives"),
         /** An operator moves the instance; fallback is the same the other way. */
-        SWITCHOVER("switchover or fallback"),
+        SWITCHOVER("switchover or failback"),
         /** A critical service stays down with all restarts used up. */
         SERVICE_DOWN("critical service down"),
         /** The standby is killed while a synchronous database serves ({@code continue}). */

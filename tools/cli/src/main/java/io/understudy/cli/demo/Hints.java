@@ -43,7 +43,7 @@ record Hints(Demo demo, CommandTexts messages, boolean ownService) {
         lines.add(
                 row("demo.try.hang", "kill -STOP " + server + "; sleep 30; kill -CONT " + server));
         lines.add(row("demo.try.switch", "understudy switchover " + DemoLayout.INSTANCE));
-        lines.add(row("demo.try.home", "understudy fallback " + DemoLayout.INSTANCE));
+        lines.add(row("demo.try.home", "understudy failback " + DemoLayout.INSTANCE));
         lines.add(row("demo.try.end", "Ctrl-C"));
         return lines;
     }
