@@ -105,7 +105,7 @@ class SimulationTest {
                 simulation.run();
             } catch (Checks.Violation e) {
                 assertTrue(e.getMessage().contains("promises more than the ledger"), e::getMessage);
-                if (e.getMessage().contains("alpha is ready again, and nothing is missing")) {
+                if (e.getMessage().contains("alpha is in sync and ready for failback")) {
                     return;
                 }
             }

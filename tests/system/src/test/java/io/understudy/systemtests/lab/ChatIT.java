@@ -39,6 +39,12 @@ class ChatIT {
     private static final String SECOND = "10.77.0.101";
     private static final int PORT = 5222;
 
+    /** The link has one of these ports, depending on {@code cluster.port}. */
+    private static final String CUT_LINK =
+            "add table inet cut; add chain inet cut in { type filter hook input priority 0; };"
+                    + " add rule inet cut in tcp dport { 22001, 22004 } drop;"
+                    + " add rule inet cut in tcp sport { 22001, 22004 } drop";
+
     /** Each test needs a cluster without users. */
     @AfterEach
     void close(LabExtension.Shared shared) {
@@ -95,18 +101,32 @@ class ChatIT {
             chat.through(
                     "a cut link",
                     () -> {
-                        lab.separateNodes();
+                        nft(lab, CUT_LINK);
                         awaitLink(cluster, "false");
                     });
+            chat.through(
+                    "the repair",
+                    () -> {
+                        nft(lab, "delete table inet cut");
+                        awaitLink(cluster, "true");
+                    });
+            // Beta's users have no database meanwhile, so their messages wait.
             int messages =
                     chat.through(
-                            "the repair",
+                            "a partition between the nodes",
                             () -> {
+                                lab.separateNodes();
+                                awaitLink(cluster, "false");
                                 lab.pass();
-                                awaitLink(cluster, "true");
                             });
             System.out.println("presence: four devices have the same " + messages + " messages");
         }
+    }
+
+    private static void nft(Lab lab, String rules) {
+        assertEquals(
+                "",
+                run(lab.place(Layout.BETA).command(List.of("nft", rules)).toArray(String[]::new)));
     }
 
     private static void awaitLink(Cluster cluster, String linked) {
