@@ -189,6 +189,11 @@ class ServiceHealthIT {
             Headline headline = WokenReader.await(cluster, Layout.ALPHA, "service-failed");
 
             assertEquals(Layout.BETA, headline.what().values().get("at"));
+            Await.until(
+                    "the headline names the cause",
+                    LIMIT,
+                    () -> headline().toString(),
+                    () -> headline().toString().contains("cannot open its port"));
             assertTrue(
                     headline.next().text().endsWith("understudy log play radius"),
                     headline::toString);

@@ -2,10 +2,12 @@ package io.understudy.cli;
 
 import io.understudy.cli.hostname.OwnName;
 import io.understudy.cluster.log.LogSanitizer;
+import io.understudy.core.service.ServiceEnd;
 import io.understudy.part.health.HealthEndpoint;
 import io.understudy.part.health.MonitoredService;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,11 +57,20 @@ public final class Foreground {
         } catch (IllegalArgumentException e) {
             throw console.failure(ExitCode.FAILED, name + ".settings", config, e.getMessage());
         } catch (IOException e) {
-            throw console.failure(ExitCode.FAILED, name + ".failed", config, e);
+            throw console.failure(exitStatus(e, console), name + ".failed", config, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.FAILED;
         }
+    }
+
+    /** Only a node gets the special status; scripts rely on the documented ones. */
+    private static int exitStatus(IOException failure, Console console) {
+        boolean bind =
+                failure instanceof BindException || failure.getCause() instanceof BindException;
+        return bind && console.environment().containsKey(HealthEndpoint.FILE_VARIABLE)
+                ? ServiceEnd.PORT_UNAVAILABLE
+                : ExitCode.FAILED;
     }
 
     private static Optional<HealthEndpoint> openHealthEndpoint(Console console) throws IOException {

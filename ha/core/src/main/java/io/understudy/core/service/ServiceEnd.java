@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  */
 public record ServiceEnd(Optional<String> service, int status) {
 
+    /** The status with which a built-in service tells its node that it cannot open a port. */
+    public static final int PORT_UNAVAILABLE = 98;
+
     private static final int SIGNALS = 128;
     private static final String SAID = "its process ended with status ";
     private static final Pattern SENTENCE =

@@ -170,12 +170,16 @@ final class BuiltInBody implements ServiceBody {
     }
 
     private String withCause(String ending) {
-        boolean outOfMemory =
-                (recognized || answered)
-                        && ServiceEnd.in(ending)
-                                .filter(end -> end.status() == OUT_OF_MEMORY)
-                                .isPresent();
-        return outOfMemory ? Phrase.of("heard.health-out-of-memory").toString() : ending;
+        int status =
+                recognized || answered
+                        ? ServiceEnd.in(ending).map(ServiceEnd::status).orElse(0)
+                        : 0;
+        return switch (status) {
+            case OUT_OF_MEMORY -> Phrase.of("heard.health-out-of-memory").toString();
+            case ServiceEnd.PORT_UNAVAILABLE ->
+                    Phrase.of("heard.health-port-unavailable").toString();
+            default -> ending;
+        };
     }
 
     @Override

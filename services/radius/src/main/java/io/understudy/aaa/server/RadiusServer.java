@@ -52,6 +52,7 @@ import io.understudy.part.store.SealedSecrets;
 import io.understudy.part.told.ToldState;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -352,7 +353,7 @@ public final class RadiusServer implements MonitoredService {
         Door door = new Door(name, port, addresses);
         ports.push(door);
         if (door.width() == 0) {
-            throw new IOException("port " + port + " can be opened at no address");
+            throw new BindException("port " + port + " cannot be opened on any address");
         }
         return door;
     }

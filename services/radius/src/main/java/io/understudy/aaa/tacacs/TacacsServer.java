@@ -6,6 +6,7 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -76,7 +77,7 @@ public final class TacacsServer implements Closeable {
         look();
         if (open.isEmpty()) {
             selector.close();
-            throw new IOException("port " + port + " can be opened at no address");
+            throw new BindException("port " + port + " cannot be opened on any address");
         }
         thread.start();
     }
