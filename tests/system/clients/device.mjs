@@ -92,4 +92,4 @@ createInterface({ input: process.stdin })
   })
   .on("close", () => process.exit(0));
 
-await xmpp.start();
+await xmpp.start().catch((error) => console.error(String(error)));

@@ -6,6 +6,7 @@ import static io.understudy.ejb.presence.PresenceBench.B;
 import static io.understudy.ejb.presence.PresenceBench.BETA;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.presence.bench.BareStream;
@@ -94,6 +95,8 @@ class PresenceNewerEjabberdTest implements DeliveryScenarios, RoomScenarios, Acc
         try (BareStream second = connect(place)) {
             String answer = login(second, resume);
             assertTrue(answer.contains(outcome), answer);
+            String features = second.await("<stream:features(/>|>.*?</stream:features>)");
+            assertFalse(features.contains("<sm "), features);
             ChatDevice phone = new ChatDevice(second).appear(0);
             bob.chat("ann", "last");
             assertEquals(List.of("in flight", "last"), phone.textsUpTo("last"));

@@ -6,7 +6,7 @@
 -export([start/1, name/1, of_session/1, former/1, is_stalled/1, sent_count/1, track/2, settle/3,
          is_settled/1]).
 -export([on_send/3, on_bind2/1, on_resume/2, on_sasl2/1, on_resumed/1, on_pending/1, on_copy/2,
-         on_acknowledgement/2]).
+         on_acknowledgement/2, on_features/2]).
 
 -include("xmpp.hrl").
 -include("ejabberd_sm.hrl").
@@ -24,6 +24,7 @@ start(Host) ->
         [{c2s_handle_send, on_send, 40}, {c2s_handle_bind2_inline, on_bind2, 60},
          {c2s_unbinded_packet, on_resume, 40}, {c2s_handle_sasl2_inline, on_sasl2, 40},
          {c2s_session_resumed, on_resumed, 50}, {c2s_session_pending, on_pending, 40},
+         {c2s_post_auth_features, on_features, 60},
          {c2s_copy_session, on_copy, 50}, {c2s_authenticated_packet, on_acknowledgement, 40}]).
 
 %% A resumable stream has the name that its client knows.
@@ -78,7 +79,14 @@ on_send(State, #sm_enabled{} = Enabled, _Result) -> enabled(State, Enabled);
 on_send(State, _Packet, _Result) -> State.
 
 on_bind2({State, Requests, Results}) ->
-    {enabled(State, lists:keyfind(sm_enabled, 1, Results)), Requests, Results}.
+    Enabled = lists:keyfind(sm_enabled, 1, Results),
+    put(understudy_inline, Enabled /= false),
+    {enabled(State, Enabled), Requests, Results}.
+
+%% ejabberd 24.12 offers stream management again after it was set up inside SASL2. @xmpp/client
+%% then asks a second time, is refused, and turns it off. This hook gets no session state.
+on_features(Features, _Host) ->
+    [One || One <- Features, not (is_record(One, feature_sm) andalso get(understudy_inline) == true)].
 
 %% Messages may already be addressed to the provisional name of a session that has sent presence.
 enabled(#{pres_last := _} = State, #sm_enabled{id = Id}) when Id /= <<>> ->
@@ -106,8 +114,11 @@ on_sasl2({State, Requests, Results} = Unchanged) ->
     case lists:keytake(sm_resume, 1, Requests) of
         {value, Resume, Others} ->
             case prepare_resumption(State, Resume) of
-                {ok, Next} -> {Next, Requests, Results};
-                {Failed, Next} -> {Next, Others, [Failed | Results]}
+                {ok, Next} ->
+                    put(understudy_inline, true),
+                    {Next, Requests, Results};
+                {Failed, Next} ->
+                    {Next, Others, [Failed | Results]}
             end;
         false ->
             Unchanged
