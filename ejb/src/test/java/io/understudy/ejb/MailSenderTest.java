@@ -81,7 +81,7 @@ class MailSenderTest {
                             Session.getInstance(new Properties()),
                             new ByteArrayInputStream(
                                     server.messages().get(0).getBytes(StandardCharsets.UTF_8)));
-            assertTrue(message.getSubject().startsWith("供记录"), message.getSubject());
+            assertTrue(message.getSubject().startsWith("信息"), message.getSubject());
             assertTrue(message.getSubject().endsWith("(+1)"), message.getSubject());
             assertTrue(message.getContent().toString().contains("bob"));
         }

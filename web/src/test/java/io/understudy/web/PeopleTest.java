@@ -14,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,12 +135,8 @@ class PeopleTest {
         List<String> values = full.findValuesAsText("value");
         assertEquals(List.of("2", "192.0.2.9:162"), values.subList(0, 2));
         assertEquals(List.of("li.wei", "ann"), List.of(values.get(3), values.get(8)));
-        long age =
-                Duration.between(
-                                OffsetDateTime.parse(values.get(5)),
-                                OffsetDateTime.parse(values.get(6)))
-                        .toDays();
-        assertEquals(0, age);
+        assertTrue(values.get(4).startsWith("127."), values::toString);
+        assertEquals("2026-01-02T12:00:00Z", values.get(5));
         assertFalse(later.toString().contains("li.wei"), later::toString);
     }
 

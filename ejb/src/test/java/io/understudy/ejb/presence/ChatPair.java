@@ -16,6 +16,8 @@ final class ChatPair implements AutoCloseable {
     static final String DOMAIN = ChatSite.DOMAIN;
     static final String PUSH_GATEWAY = "127.0.33.9";
 
+    private static final long REPORT_AGE_MILLIS = 1100;
+
     final PartPostgres postgres;
     final PresenceBench bench;
     final Path directory;
@@ -50,6 +52,8 @@ final class ChatPair implements AutoCloseable {
         for (PresenceUser user : bench.users().search("", "", "", 50).users()) {
             bench.users().remove(user.name());
         }
+        // A report may be a second old, and so from before the last test.
+        Thread.sleep(REPORT_AGE_MILLIS);
         until(
                 "no session is left",
                 () ->

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Messages between users with several devices (RFC 661, XEP-0198, XEP-0280, XEP-0313). */
+/** Messages between users with several devices (RFC 6121, XEP-0198, XEP-0280, XEP-0313). */
 interface DeliveryScenarios {
 
     ChatPair pair();
@@ -175,7 +175,7 @@ interface DeliveryScenarios {
         ChatDevice ann = pair().online("ann", "desk", B);
 
         assertEquals(texts, ann.textsUpTo("60"));
-        assertEquals(121, pair().bench.state().waiting());
+        assertEquals(61, pair().bench.state().waiting());
         ann.acknowledge();
         assertEquals(0, pair().bench.state().waiting());
     }

@@ -82,6 +82,8 @@ class PresenceNewerEjabberdTest implements DeliveryScenarios, RoomScenarios, Acc
         String resume;
         try (BareStream first = connect(A)) {
             String id = login(first, "").replaceAll(".*<enabled [^>]*id='([^']*)'.*", "$1");
+            String features = first.await("<stream:features(/>|>.*?</stream:features>)");
+            assertFalse(features.contains("<sm "), features);
             ChatDevice phone = new ChatDevice(first).appear(0);
             bob.chat("ann", "read");
             phone.textsUpTo("read");
@@ -95,8 +97,6 @@ class PresenceNewerEjabberdTest implements DeliveryScenarios, RoomScenarios, Acc
         try (BareStream second = connect(place)) {
             String answer = login(second, resume);
             assertTrue(answer.contains(outcome), answer);
-            String features = second.await("<stream:features(/>|>.*?</stream:features>)");
-            assertFalse(features.contains("<sm "), features);
             ChatDevice phone = new ChatDevice(second).appear(0);
             bob.chat("ann", "last");
             assertEquals(List.of("in flight", "last"), phone.textsUpTo("last"));

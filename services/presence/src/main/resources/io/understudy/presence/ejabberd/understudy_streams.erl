@@ -114,11 +114,8 @@ on_sasl2({State, Requests, Results} = Unchanged) ->
     case lists:keytake(sm_resume, 1, Requests) of
         {value, Resume, Others} ->
             case prepare_resumption(State, Resume) of
-                {ok, Next} ->
-                    put(understudy_inline, true),
-                    {Next, Requests, Results};
-                {Failed, Next} ->
-                    {Next, Others, [Failed | Results]}
+                {ok, Next} -> {Next, Requests, Results};
+                {Failed, Next} -> {Next, Others, [Failed | Results]}
             end;
         false ->
             Unchanged
