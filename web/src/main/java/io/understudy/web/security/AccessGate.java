@@ -11,7 +11,6 @@ import io.understudy.web.Api;
 import io.understudy.web.node.NodeSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +28,7 @@ public class AccessGate {
     /** What a caller may call itself; it is noted beside the address, not trusted. */
     private static final Pattern SAID = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
 
-    private final RecentSessions recent = new RecentSessions(Clock.systemUTC());
+    private final RecentSessions recent = new RecentSessions();
 
     @Inject private AdminToken token;
     @Inject private FailedAttempts failed;

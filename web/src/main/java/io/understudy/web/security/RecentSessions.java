@@ -2,7 +2,6 @@ package io.understudy.web.security;
 
 import io.understudy.access.api.AuthenticatedUser;
 import io.understudy.access.api.LoginSessions;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,9 +16,10 @@ public final class RecentSessions {
     private static final int LIMIT = 200;
 
     /**
-     * A session and its last request.
+     * A session, with the address of its last request.
      *
      * @param id not a credential
+     * @param lastAccess the user's last activity, to the minute; polling does not count
      */
     public record Session(
             String id, String user, String address, Instant started, Instant lastAccess) {}
@@ -27,11 +27,8 @@ public final class RecentSessions {
     private record Entry(Session session, String ticket, String half) {}
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
-    private final Clock clock;
 
-    RecentSessions(Clock clock) {
-        this.clock = clock;
-    }
+    RecentSessions() {}
 
     /** Records an authenticated request. Past the limit, the least recently used is forgotten. */
     synchronized void record(AuthenticatedUser user, Asked request) {
@@ -51,7 +48,7 @@ public final class RecentSessions {
                                             user.name(),
                                             request.address(),
                                             Instant.ofEpochSecond(ticket.began()),
-                                            clock.instant());
+                                            Instant.ofEpochSecond(ticket.active()));
                             entries.put(ticket.id(), new Entry(session, request.ticket(), half));
                         });
         if (entries.size() > LIMIT) {
