@@ -103,13 +103,13 @@ class SnmpSenderTest {
                     user(manager.address(), true, "signing-secret"),
                     List.of(text("inform")),
                     taken::add);
-            manager.await("asked for by inform");
+            manager.await("requested by inform");
             for (int i = 0; i < 2; i++) {
                 post.send(
                         user(manager.address(), false, "signing-secret"),
                         List.of(text("trap " + i)),
                         taken::add);
-                manager.await("asked for by trap " + i);
+                manager.await("requested by trap " + i);
             }
             AlertDestination wrong = user(manager.address(), true, "another-secret");
             assertThrows(IOException.class, () -> post.send(wrong, List.of(text("x")), taken::add));
