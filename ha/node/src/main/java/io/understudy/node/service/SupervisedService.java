@@ -42,6 +42,9 @@ final class SupervisedService {
     private boolean idle;
     private Optional<String> problem = Optional.empty();
     private boolean busy;
+
+    /** Whether a manual start was requested since the last manual stop began. */
+    private boolean startRequested;
     private volatile boolean handsOff;
     private long ticket;
     private CompletableFuture<Void> launching = CompletableFuture.completedFuture(null);
@@ -282,11 +285,16 @@ final class SupervisedService {
     CompletableFuture<Void> beginManualStop() {
         CompletableFuture<Void> begun = quiesce();
         busy = true;
+        startRequested = false;
         return begun;
     }
 
     /** It was stopped by hand; with {@link ManualStop#MOVE} that counts as a failure. */
     void stoppedByHand() {
+        if (startRequested) {
+            stoppedForRestart();
+            return;
+        }
         stopped();
         endings = Optional.empty();
         idle = true;
@@ -298,6 +306,7 @@ final class SupervisedService {
 
     /** It may be started though its mode is manual, or it was stopped by hand. */
     void startByHand() {
+        startRequested = true;
         idle = false;
         problem = Optional.empty();
         if (condition == ServiceCondition.FAILED) {

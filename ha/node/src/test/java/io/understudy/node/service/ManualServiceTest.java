@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -152,6 +153,18 @@ class ManualServiceTest {
         assertTrue(runner.startByHand("web"));
         await("web", ServiceCondition.RUNNING);
         assertEquals(Optional.empty(), facts("web").problem());
+    }
+
+    @Test
+    void aStartDuringAManualStopTakesEffectAfterIt() throws Exception {
+        run(service("web", StartMode.AUTOMATIC, ManualStop.STAY));
+
+        CompletableFuture<Void> stop = runner.stopByHand("web").toCompletableFuture();
+        assertTrue(runner.startByHand("web"));
+        stop.get(15, TimeUnit.SECONDS);
+
+        await("web", ServiceCondition.RUNNING);
+        assertFalse(facts("web").byHand());
     }
 
     @Test
