@@ -93,19 +93,22 @@ class NightShiftIT {
     void aServiceIsStoppedByHand(Cluster cluster) throws Exception {
         cluster.bringHome();
         WokenReader.run(cluster, Layout.ALPHA, "service", "stop", Layout.INSTANCE, DESK, "--yes");
+        String user = System.getProperty("user.name");
         reader.reads(
                 "08-stopped-by-hand",
                 cluster,
                 Layout.ALPHA,
                 "service-stopped",
                 """
-                Service ticket-desk of play is DOWN: li.wei stopped it on alpha.
+                Service ticket-desk of play is DOWN: %s stopped it on alpha.
                 Start ticket-desk when the work is finished.
-                """,
                 """
-                play 的服务 ticket-desk 已中断：li.wei 在 alpha 上停止了它。
+                        .formatted(user),
+                """
+                play 的服务 ticket-desk 已中断：%s 在 alpha 上停止了它。
                 工作完成后请启动 ticket-desk。
-                """);
+                """
+                        .formatted(user));
         reader.page(cluster, Layout.ALPHA).click(".banner [data-do=START_SERVICE]");
         cluster.awaitNormal();
     }
@@ -300,6 +303,8 @@ class NightShiftIT {
     @Test
     @Order(9)
     void allAreKilledAtOnce(Cluster cluster) throws Exception {
+        // A node records every 5 s that the instance is up, and the last test has just moved it.
+        Await.pass(Duration.ofSeconds(7));
         long before = cluster.node(Layout.ALPHA).told("OUTAGE");
         cluster.killNodes(Layout.MEMBERS);
         cluster.startAll(Layout.MEMBERS);

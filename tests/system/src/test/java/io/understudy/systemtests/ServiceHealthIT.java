@@ -2,7 +2,6 @@ package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.understudy.core.view.ClusterView;
@@ -194,11 +193,8 @@ class ServiceHealthIT {
                     LIMIT,
                     () -> headline().toString(),
                     () -> headline().toString().contains("cannot open its port"));
-            assertTrue(
-                    headline.next().text().endsWith("understudy log play radius"),
-                    headline::toString);
             Await.until(
-                    "the advised command shows the cause",
+                    "the log on the failed node names the port",
                     LIMIT,
                     () ->
                             WokenReader.run(cluster, Layout.ALPHA, "log", Layout.INSTANCE, "radius")

@@ -425,15 +425,20 @@ class NightShiftTest {
     @Test
     void theRadiusPortIsInUseOnTheStandby() {
         reads(
-                atHome(Seen.serving("alpha").radius("beta", "FAILED", ServiceEnd.said(1))),
+                atHome(
+                        Seen.serving("alpha")
+                                .radius(
+                                        "beta",
+                                        "FAILED",
+                                        Phrase.of("heard.health-port-unavailable").toString())),
                 """
                 nms is active on alpha; its service radius has failed on beta.
-                Service radius on beta exited with status 1. See its log: understudy log nms radius
+                Error: it cannot open its port, which another program is probably using
                 Fix the error; the service is retried automatically and causes no failover. See its log: understudy log nms radius
                 """,
                 """
                 nms 正在 alpha 上运行；其服务 radius 在 beta 上发生故障。
-                beta 上的服务 radius 以状态 1 退出。请查看其日志：understudy log nms radius
+                错误：无法打开其端口，该端口可能已被其他程序占用
                 请排除故障；该服务会自动重试，不会引起故障转移。请查看其日志：understudy log nms radius
                 """);
     }
