@@ -74,7 +74,7 @@ public class InvitationResource {
                     "`members` defaults to all that are offline. Run the returned"
                             + " `line` on each host within an hour. Each member can join once, and"
                             + " any earlier code is revoked.")
-    @APIResponse(responseCode = "409", description = "Nobody is missing, or the port is taken")
+    @APIResponse(responseCode = "409", description = "No member is missing, or the port is in use")
     public InvitationView invite(Guests body) throws RefusedException {
         List<NodeName> names = new ArrayList<>();
         for (String name :

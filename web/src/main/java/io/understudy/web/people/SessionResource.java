@@ -290,7 +290,7 @@ public class SessionResource {
     @Operation(summary = "Change the caller's password to `fresh`, and end their other sessions")
     @APIResponse(
             responseCode = "200",
-            description = "Changed, and signed in anew",
+            description = "Changed, and signed in again",
             content = @Content(schema = @Schema(implementation = SessionView.class)))
     public Response change(
             Password body, @Context SecurityContext request, @Context HttpServletRequest servlet)

@@ -3034,7 +3034,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/InvitationView"
         "409":
-          description: "Nobody is missing, or the port is taken"
+          description: "No member is missing, or the port is in use"
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
@@ -5436,7 +5436,7 @@ paths:
               $ref: "#/components/schemas/Password"
       responses:
         "200":
-          description: "Changed, and signed in anew"
+          description: "Changed, and signed in again"
           content:
             application/json:
               schema:
