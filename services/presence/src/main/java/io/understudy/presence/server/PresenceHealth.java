@@ -51,7 +51,8 @@ final class PresenceHealth {
 
     private Health checkRunning(ServerReport report) {
         Optional<InetSocketAddress> silent =
-                PortProbe.findSilent(this::targets, settings.port(), TIMEOUT, PresenceHealth::send);
+                PortProbe.findSilent(this::targets, settings.port(), TIMEOUT, PresenceHealth::send)
+                        .filter(any -> !keeper.isAdmittingUsers());
         keeper.probed(silent.isEmpty());
         if (silent.isPresent()) {
             return PortProbe.noAnswer(Health.Status.BLOCKED, silent.get());

@@ -11,6 +11,7 @@ import io.understudy.presence.ejabberd.HostCommand;
 import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.view.ServerReport;
+import io.understudy.presence.view.SessionCount;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -38,6 +39,7 @@ final class ServerKeeper implements Closeable {
     private final ServedHomes served;
     private final LongSupplier nanos;
     private final ReentrantLock ordering = new ReentrantLock();
+    private final LoginSurge surge = new LoginSurge();
     private volatile Optional<Ejabberd> server = Optional.empty();
     private volatile Optional<Booked> booked = Optional.empty();
     private volatile ServerStanding standing = ServerStanding.down(ServerReport.State.STARTING, "");
@@ -78,6 +80,11 @@ final class ServerKeeper implements Closeable {
     /** Returns the fingerprint of the key with which ejabberd was last started. */
     Optional<String> keyFingerprint() {
         return keyFingerprint;
+    }
+
+    /** Returns whether so many users are logging in that they prove the client port. */
+    boolean isAdmittingUsers() {
+        return surge.isUnderWay(nanos.getAsLong());
     }
 
     /** Takes the result of a probe of the client port. */
@@ -129,6 +136,8 @@ final class ServerKeeper implements Closeable {
             try {
                 standing = orders.give(booked);
                 long now = nanos.getAsLong();
+                SessionCount sessions = standing.report().sessions();
+                surge.observe(sessions.active() + sessions.inactive(), now);
                 if (now - portSilentSince.orElse(now) > SILENT_PORT_LIMIT.toNanos()) {
                     throw new IOException("ejabberd does not answer at port " + settings.port());
                 }
