@@ -45,6 +45,7 @@ final class SupervisedService {
 
     /** Whether a manual start was requested since the last manual stop began. */
     private boolean startRequested;
+
     private volatile boolean handsOff;
     private long ticket;
     private CompletableFuture<Void> launching = CompletableFuture.completedFuture(null);
