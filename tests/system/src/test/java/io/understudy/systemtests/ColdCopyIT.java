@@ -261,13 +261,13 @@ class ColdCopyIT {
      */
     private long rows(String node) throws SQLException {
         for (int attempt = 1; ; attempt++) {
+            Await.pass(Duration.ofSeconds(1));
             try {
                 return countRows(node);
             } catch (SQLNonTransientConnectionException closedMeanwhile) {
                 if (attempt == 5) {
                     throw closedMeanwhile;
                 }
-                Await.pass(Duration.ofMillis(500));
             }
         }
     }
