@@ -268,6 +268,24 @@ class ConsolePagesTest {
     }
 
     @Test
+    void commandInASentenceFitsAtEveryWidth() {
+        user.visit("about.html");
+        assertEquals(
+                List.of(),
+                strings(
+                        """
+                        import("/page/command.js").then(({ withCommands }) => {
+                          const line = document.body.appendChild(document.createElement("p"));
+                          line.append(...withCommands("编写组文件并应用：understudy apply -f FILE"));
+                          return Array.from({ length: 300 }, (_, step) => 120 + step).filter((width) => {
+                            line.style.width = `${width}px`;
+                            return line.scrollWidth > line.clientWidth + 1;
+                          });
+                        })
+                        """));
+    }
+
+    @Test
     void eventsAreSearchedAndLeafedThroughAndNewOnesWait() throws Exception {
         // The time of this node.
         Instant now = Instant.parse("2026-01-01T00:00:00Z");
