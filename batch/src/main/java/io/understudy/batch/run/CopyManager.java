@@ -161,7 +161,8 @@ public class CopyManager implements CopyControl {
     /** The node that serves compares the two every day. */
     private void compare(NodeAccess node, CopyParts present) {
         for (InstanceConfiguration instance : present.places().instances()) {
-            if (node.serves(instance.name()) && present.comparisons().begin(instance.name())) {
+            if (present.preflightSchedule()
+                    .claimRun(instance.name(), node.serves(instance.name()))) {
                 preflights.execute(() -> present.comparisons().look(instance));
             }
         }

@@ -23,6 +23,7 @@ record CopyParts(
         CopyMemory memory,
         Rounds rounds,
         Comparisons comparisons,
+        PreflightSchedule preflightSchedule,
         Deque<AutoCloseable> closed)
         implements AutoCloseable {
 
@@ -56,13 +57,21 @@ record CopyParts(
             Rounds rounds = new Rounds(node, places, copying, views, lastCopies);
             Preflight preflight = new Preflight(node, places, node.node().peerPort());
             closed.push(preflight);
-            Comparisons comparisons = new Comparisons(preflight, node.nanos());
+            Comparisons comparisons = new Comparisons(preflight);
             arrivals.forgetCut();
             closed.push(new SetArrivals(node.server(), arrivals));
             node.useForMoves(new LastCopySender(node, places, copying, views, record));
             node.useForSplits(new SplitDumps(node, places, restore));
             return new CopyParts(
-                    places, copying, arrivals, views, memory, rounds, comparisons, closed);
+                    places,
+                    copying,
+                    arrivals,
+                    views,
+                    memory,
+                    rounds,
+                    comparisons,
+                    new PreflightSchedule(node.nanos()),
+                    closed);
         } catch (IOException | RuntimeException e) {
             close(closed);
             throw e;

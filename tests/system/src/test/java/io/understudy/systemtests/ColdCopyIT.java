@@ -15,9 +15,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLNonTransientConnectionException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
@@ -256,23 +254,7 @@ class ColdCopyIT {
         }
     }
 
-    /**
-     * A node that has just taken over opens the file briefly, and serves it to others meanwhile.
-     */
     private long rows(String node) throws SQLException {
-        for (int attempt = 1; ; attempt++) {
-            Await.pass(Duration.ofSeconds(1));
-            try {
-                return countRows(node);
-            } catch (SQLNonTransientConnectionException closedMeanwhile) {
-                if (attempt == 5) {
-                    throw closedMeanwhile;
-                }
-            }
-        }
-    }
-
-    private long countRows(String node) throws SQLException {
         try (Connection connection = open(node);
                 Statement statement = connection.createStatement();
                 ResultSet count = statement.executeQuery("SELECT COUNT(*) FROM notes")) {
