@@ -212,6 +212,39 @@ interface AccountScenarios {
         return new String(curl.getInputStream().readAllBytes(), UTF_8);
     }
 
+    /** Python's client sends the whole body before it reads the status, as most libraries do. */
+    private void assertRefusedAfterTheWholeBody(String status, String url, String file)
+            throws Exception {
+        String script =
+                """
+                import http.client, socket, ssl, sys, time, urllib.parse
+                address, authority, url, file = sys.argv[1:]
+                url = urllib.parse.urlsplit(url)
+                body = open(file, "rb").read()
+                client = http.client.HTTPConnection(url.netloc)
+                client.sock = ssl.create_default_context(cafile=authority).wrap_socket(
+                    socket.create_connection((address, url.port), 30), server_hostname=url.hostname)
+                def slowly():
+                    for start in range(0, len(body), 100000):
+                        time.sleep(0.02)
+                        yield body[start:start + 100000]
+                client.request("PUT", url.path + "?" + url.query, slowly(), {"Content-Length": len(body)})
+                print(client.getresponse().status, end="")
+                """;
+        Process python =
+                new ProcessBuilder(
+                                "/usr/bin/python3",
+                                "-c",
+                                script,
+                                PresenceBench.address(A),
+                                pair().bench.site.authority().toString(),
+                                url,
+                                file)
+                        .redirectErrorStream(true)
+                        .start();
+        assertEquals(status, new String(python.getInputStream().readAllBytes(), UTF_8));
+    }
+
     @Test
     default void anUploadThroughTheStandbyIsOnBothServersAtOnceAndLimitsHold() throws Exception {
         byte[] content = new byte[1_700_000];
@@ -237,8 +270,9 @@ interface AccountScenarios {
                         return files.count() == 1;
                     }
                 });
-        assertEquals("409", curl(A, urls[0], "-T", file));
-        assertEquals("413", curl(A, slot(ann, content.length)[0], "-T", file));
+        assertRefusedAfterTheWholeBody("409", urls[0], file);
+        assertRefusedAfterTheWholeBody("413", slot(ann, content.length)[0], file);
+        assertRefusedAfterTheWholeBody("403", urls[1], file);
         assertTrue(
                 ann.iq(
                                 "get",

@@ -8,6 +8,9 @@
 -include("ejabberd_http.hrl").
 -include_lib("kernel/include/logger.hrl").
 
+-define(CHUNK_BYTES, 65536).
+-define(RECEIVE_MILLIS, 30000).
+
 %% Uploaded content must never run as a page of this origin.
 -define(HEADERS, [{<<"Access-Control-Allow-Origin">>, <<"*">>},
                   {<<"Access-Control-Allow-Methods">>, <<"GET, HEAD, PUT, OPTIONS">>},
@@ -28,8 +31,9 @@ process([_, _, _] = Slot, #request{method = 'PUT', length = Size, raw_path = Tar
     case is_signed(Slot, Size, lists:last(binary:split(Target, <<"?v=">>))) of
         true ->
             Receive = fun(Path) -> ejabberd_http:recv_file(Request, Path) end,
-            stored(understudy_upload_store:add(key(Slot), Size, Receive));
+            stored(understudy_upload_store:add(key(Slot), Size, Receive), Request);
         false ->
+            discard_body(Request),
             refusal(403, <<"The slot is not valid for this name and size">>)
     end;
 process([_, _, Name] = Slot, #request{method = Method}) when Method == 'GET'; Method == 'HEAD' ->
@@ -43,19 +47,39 @@ process([_, _, Name] = Slot, #request{method = Method}) when Method == 'GET'; Me
     end;
 process(_Path, #request{method = 'OPTIONS'}) ->
     {200, ?HEADERS, <<>>};
-process(_Path, _Request) ->
+process(_Path, Request) ->
+    discard_body(Request),
     refusal(404, <<"No such file">>).
 
-stored(ok) ->
+stored(ok, _Request) ->
     {201, ?HEADERS, <<>>};
-stored({error, exists}) ->
+stored({error, exists}, Request) ->
+    discard_body(Request),
     refusal(409, <<"The slot has been used">>);
-stored({error, full}) ->
+stored({error, full}, Request) ->
+    discard_body(Request),
     ?LOG_WARNING("An upload is refused because presence.upload-total-mb is reached"),
     refusal(413, <<"The server's storage for uploads is full">>);
-stored({error, Reason}) ->
+stored({error, Reason}, _Request) ->
     ?LOG_WARNING("An upload has failed: ~p", [Reason]),
     refusal(503, <<"The file could not be stored; try again">>).
+
+%% An unread body makes ejabberd reset the connection, and the client would not see the refusal.
+%% A body beyond the limit for one file is not worth reading.
+discard_body(#request{method = 'PUT', length = Size, data = Start, sockmod = Transport, socket = Socket})
+  when is_integer(Size) ->
+    Size =< mod_http_upload_opt:max_size(mod_understudy:host()) andalso
+        discard(Transport, Socket, Size - byte_size(Start));
+discard_body(_Request) ->
+    false.
+
+discard(_Transport, _Socket, Remaining) when Remaining =< 0 ->
+    true;
+discard(Transport, Socket, Remaining) ->
+    case Transport:recv(Socket, min(Remaining, ?CHUNK_BYTES), ?RECEIVE_MILLIS) of
+        {ok, Data} -> discard(Transport, Socket, Remaining - byte_size(Data));
+        {error, _} -> false
+    end.
 
 refusal(Status, Text) -> {Status, [{<<"Content-Type">>, <<"text/plain">>} | ?HEADERS], Text}.
 
