@@ -45,8 +45,10 @@ post(Room, Nick, #message{from = From} = Original, State) ->
             end,
     understudy_link:notify_room(Room, Event).
 
-%% A message gets as far as the room if its sender had not finished joining.
-on_room_message(#message{to = #jid{luser = Room}, subject = Subject, body = Body} = Message, _, Nick)
+%% A message gets as far as the room if its sender had not finished joining. ejabberd 24.12 also
+%% passes private messages through this hook; they must stay out of the room's archive.
+on_room_message(#message{type = groupchat, to = #jid{luser = Room, lresource = <<>>},
+                         subject = Subject, body = Body} = Message, _, Nick)
   when Subject == []; Body /= [] ->
     case understudy_stanzas:is_stored(Message) of
         true ->
