@@ -187,6 +187,12 @@ public final class PresenceBench implements AutoCloseable {
         tellBoth();
     }
 
+    /** As {@link #activate}, but the other node has not heard of it yet. */
+    public void activateUnannounced(String node) throws IOException {
+        active = node;
+        tell(node, postgres.place().addresses());
+    }
+
     /** Cuts or restores the link between the servers. Both keep their database. */
     public void link(boolean up) throws Exception {
         linked = up;

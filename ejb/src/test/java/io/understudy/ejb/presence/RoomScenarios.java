@@ -34,6 +34,17 @@ interface RoomScenarios {
                 SUBJECT + "|type='error'");
     }
 
+    private static void assertJoinAnswer(String expected, ChatDevice device, String room)
+            throws IOException {
+        String nick = UUID.randomUUID().toString();
+        String answer =
+                device.stream.ask(
+                        "<presence to='%s/%s'><x xmlns='%s'/></presence>"
+                                .formatted(room, nick, MUC),
+                        "<presence [^>]*/" + nick + "'.*?</presence>");
+        assertTrue(answer.contains(expected), answer);
+    }
+
     private static void say(ChatDevice device, String room, String text) throws IOException {
         device.send("groupchat", room, UUID.randomUUID().toString(), "<body>" + text + "</body>");
     }
@@ -60,6 +71,20 @@ interface RoomScenarios {
 
     private static void administer(ChatDevice owner, String room, String item) throws IOException {
         owner.ok("set", room, "<query xmlns='" + MUC + "#admin'><item " + item + "/></query>");
+    }
+
+    /**
+     * Moves in the worse order: a device on alpha first rejoins the rooms that are about to end.
+     */
+    private void moveRoomsToBeta(ChatDevice onAlpha, int joinedRooms) throws IOException {
+        pair().bench.activateUnannounced(BETA);
+        for (int room = 0; room < joinedRooms; room++) {
+            onAlpha.stream.await(SUBJECT);
+        }
+        pair().bench.activate(BETA);
+        for (int room = 0; room < joinedRooms; room++) {
+            onAlpha.stream.await(SUBJECT);
+        }
     }
 
     @Test
@@ -120,15 +145,15 @@ interface RoomScenarios {
                         .contains("<remote-server-timeout"));
         pair().bench.link(true);
         bob.stream.await(SUBJECT);
-        pair().bench.activate(BETA);
+        moveRoomsToBeta(ann, 1);
         bob.stream.await(SUBJECT);
-        ann.stream.await(SUBJECT);
 
         ann.send("chat", room + "/小波", "w", "<body>whisper</body>");
         bob.sees("whisper");
         say(bob, room, "last");
         assertEquals(List.of("one", "two", "whisper", "last"), bob.textsUpTo("last"));
         assertEquals(List.of("one", "two", "last"), ann.textsUpTo("last"));
+        assertEquals(List.of("one", "two", "last"), ann.archive(room));
     }
 
     @Test
@@ -155,6 +180,40 @@ interface RoomScenarios {
         ann.chat("bob", "last");
         assertEquals(List.of("last"), bob.textsUpTo("last"));
         assertTrue(bob.iq("set", room, "<query xmlns='urn:xmpp:mam:2'/>").contains("<forbidden"));
+        assertJoinAnswer("<forbidden", bob, room);
+
+        configure(ann, room, Map.of("membersonly", "1"));
+        administer(ann, room, "jid='cy@" + DOMAIN + "' affiliation='member'");
+        administer(ann, room, "jid='cy@" + DOMAIN + "' affiliation='none'");
+        assertJoinAnswer("<registration-required", cy, room);
+    }
+
+    @Test
+    default void aNewUserWithARemovedUsersNameInheritsNoAffiliation() throws Exception {
+        String closed = room("closed");
+        String moderated = room("moderated");
+        String open = room("open");
+        ChatDevice ann = pair().online("ann", "desk", A);
+        for (String room : List.of(closed, moderated, open)) {
+            join(ann, room, "ann", "");
+            administer(ann, room, "jid='bob@" + DOMAIN + "' affiliation='owner'");
+            administer(ann, room, "jid='cy@" + DOMAIN + "' affiliation='member'");
+        }
+        configure(ann, closed, Map.of("membersonly", "1", "moderatedroom", "1"));
+        configure(ann, moderated, Map.of("moderatedroom", "1"));
+        // After the move, a room without occupants exists only in the database.
+        ann.stream.ask(
+                "<presence type='unavailable' to='" + closed + "/ann'/>", "type='unavailable'");
+        moveRoomsToBeta(ann, 2);
+
+        pair().bench.users().remove("bob");
+        pair().bench.add("bob", "");
+
+        ChatDevice bob = pair().online("bob", "desk", A);
+        assertJoinAnswer("<registration-required", bob, closed);
+        assertJoinAnswer("role='visitor' affiliation='none'", bob, moderated);
+        assertJoinAnswer("role='participant' affiliation='none'", bob, open);
+        assertJoinAnswer("affiliation='member'", pair().online("cy", "desk", B), closed);
     }
 
     @Test

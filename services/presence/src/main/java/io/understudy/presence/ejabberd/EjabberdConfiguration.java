@@ -35,7 +35,7 @@ final class EjabberdConfiguration {
                 max_users: 1000
                 max_user_conferences: 1000
                 max_room_id: 200
-                default_room_options: {persistent: true, mam: true, max_users: 1000}
+                default_room_options: {persistent: true, mam: true, moderated: false, max_users: 1000}
               mod_ping: {send_pings: true, ping_interval: 120, ping_ack_timeout: 60, timeout_action: kill}
               mod_privacy: {db_type: understudy, cache_size: 200000}
               mod_private: {db_type: sql, use_cache: false}

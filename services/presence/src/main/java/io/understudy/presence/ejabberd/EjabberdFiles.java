@@ -45,6 +45,7 @@ public final class EjabberdFiles {
                     "mod_roster_understudy.erl",
                     "mod_understudy.erl",
                     "understudy_account.erl",
+                    "understudy_affiliations.erl",
                     "understudy_delivery.erl",
                     "understudy_departed.erl",
                     "understudy_homes.erl",

@@ -19,7 +19,7 @@ use_cache(_Host) -> false.
 
 get_password(User, _Host) ->
     case read(User) of
-        {_Home, Scram} = Account when Scram /= <<>> ->
+        {_Home, Scram, _IsReused} = Account when Scram /= <<>> ->
             %% The same process opens the session, and needs no second question then.
             put(?MODULE, {User, Account}),
             [Iterations, Salt, Stored, Server] = binary:split(Scram, <<":">>, [global]),
@@ -32,17 +32,20 @@ get_password(User, _Host) ->
 %% Returns home and password of a user that is known to exist, here or in the site's directory.
 account(User) ->
     case erase(?MODULE) of
-        {User, Account} ->
-            Account;
+        {User, {Home, Scram, IsReused}} ->
+            IsReused andalso understudy_affiliations:await_revoked(User),
+            {Home, Scram};
         _ ->
+            understudy_affiliations:await_revoked(User),
             [[Home]] = understudy_sql:rows(
                 ["SELECT understudy_presence_enrol(", understudy_sql:text(User), ")"]),
             {Home, <<>>}
     end.
 
 read(User) ->
-    case understudy_sql:rows(["SELECT home, scram FROM understudy_presence_user WHERE name = ",
+    case understudy_sql:rows(["SELECT home, scram, (SELECT count(*) FROM understudy_presence_removal r"
+                              " WHERE r.name = u.name) FROM understudy_presence_user u WHERE name = ",
                               understudy_sql:text(User)]) of
-        [[Home, Scram]] -> {Home, Scram};
+        [[Home, Scram, Removals]] -> {Home, Scram, Removals /= <<"0">>};
         [] -> none
     end.

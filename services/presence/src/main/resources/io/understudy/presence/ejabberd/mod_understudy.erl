@@ -14,6 +14,7 @@ start(Host, _Options) ->
                    understudy_delivery, understudy_room_messages, understudy_rooms,
                    understudy_occupant, understudy_roster_sync, understudy_account]],
     understudy_upload_store:start(),
+    understudy_affiliations:start(),
     understudy_poller:start(),
     understudy_link:start(),
     ejabberd_hooks:add(ejabberd_started, understudy_orders, start, 100),

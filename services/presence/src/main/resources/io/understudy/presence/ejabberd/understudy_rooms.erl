@@ -2,8 +2,8 @@
 %% server forwards stanzas to it. When the rooms move, each session joins its rooms again.
 -module(understudy_rooms).
 
--export([start/1, domain/0, set_active/1, announce/1, remove_occupant/1]).
--export([on_route/1, on_create/4, on_iq/2]).
+-export([start/1, domain/0, is_active/0, set_active/1, announce/1, remove_occupant/1]).
+-export([on_route/1, on_create/4, on_presence/3, on_iq/2]).
 
 -include("xmpp.hrl").
 -include("mod_muc_room.hrl").
@@ -20,7 +20,8 @@ start(Host) ->
     mod_understudy:keep(?MODULE, fun loop/0),
     ejabberd_hooks:add(filter_packet, ?MODULE, on_route, 50),
     mod_understudy:add_hooks(Host, ?MODULE,
-                             [{check_create_room, on_create, 40}, {muc_process_iq, on_iq, 40}]).
+                             [{check_create_room, on_create, 40}, {muc_filter_presence, on_presence, 40},
+                              {muc_process_iq, on_iq, 40}]).
 
 -spec domain() -> binary().
 domain() -> <<"conference.", (mod_understudy:host())/binary>>.
@@ -40,6 +41,7 @@ remove_occupant(#jid{luser = User, lserver = Host} = Jid) ->
         [ejabberd_router:route(#presence{type = unavailable, from = Jid, to = jid:make(Room, Domain)})
          || {Room, Domain} <- mod_muc:get_online_rooms_by_user(Host, User, Host)].
 
+-spec is_active() -> boolean().
 is_active() -> mod_understudy:told(<<"active">>) == true.
 
 send(Node, Message) -> erlang:send({?MODULE, Node}, Message, [noconnect]).
@@ -56,7 +58,9 @@ loop() ->
             [send(Node, rejoin) || Node <- [node() | nodes()]];
         {active, false} ->
             %% A room that stops properly would tell its occupants that they are removed.
-            [exit(Pid, kill) || {_, _, Pid} <- mod_muc:get_online_rooms(domain())]
+            [exit(Pid, kill) || {_, _, Pid} <- mod_muc:get_online_rooms(domain())],
+            %% If the other server heard of the move first, the sessions here rejoined these rooms.
+            self() ! rejoin
     end,
     loop().
 
@@ -104,6 +108,24 @@ load_rooms() ->
 on_create(IsAllowed, _Host, _Room, _Domain) ->
     [[Count]] = understudy_sql:rows("SELECT count(*) FROM muc_room"),
     IsAllowed andalso binary_to_integer(Count) < ?MAX_ROOMS.
+
+%% A moderated room of ejabberd 23.01 admits anyone who once had a role in it, even after a ban or
+%% the end of the membership.
+on_presence(#presence{type = available, from = From} = Presence, #state{config = Config} = Room, _Nick) ->
+    case mod_muc_room:get_affiliation(From, Room) of
+        outcast ->
+            deny(Presence, xmpp:err_forbidden(<<"You are banned from this room">>, <<"en">>));
+        none when Config#config.members_only ->
+            deny(Presence, xmpp:err_registration_required(<<"This room is for members only">>, <<"en">>));
+        _ ->
+            Presence
+    end;
+on_presence(Presence, _Room, _Nick) ->
+    Presence.
+
+deny(Presence, Error) ->
+    ejabberd_router:route_error(Presence, Error),
+    {stop, drop}.
 
 on_iq(#iq{type = set, sub_els = [#muc_owner{config = #xdata{fields = Fields} = Form} = Owner]} = Iq,
       _Room) ->

@@ -39,6 +39,13 @@ CREATE TABLE understudy_presence_roster_change (
 );
 CREATE INDEX ON understudy_presence_roster_change (created);
 
+-- Removed users whose room affiliations are still to be revoked.
+CREATE TABLE understudy_presence_removal (
+    id bigserial PRIMARY KEY,
+    name text COLLATE "C" NOT NULL
+);
+CREATE INDEX ON understudy_presence_removal (name);
+
 -- Returns whether a message was accepted before. A server that retries has the same mark. A client
 -- that retries has the same digest on another stream. Both cases write, so that the commit waits
 -- for the standby as the first one did.
