@@ -12,46 +12,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The same scenarios on ejabberd 24.12, and what is new in that version. */
 @Tag("slow")
-class PresenceNewerEjabberdTest implements DeliveryScenarios, RoomScenarios, AccountScenarios {
+class PresenceNewerEjabberdTest extends ChatScenarios {
 
-    @TempDir private static Path directory;
-    private static ChatPair pair;
+    PresenceNewerEjabberdTest() {
+        super(ChatSite.NEWER_EJABBERD);
+    }
 
     @BeforeAll
-    static void start() throws Exception {
-        pair = new ChatPair(directory, ChatSite.NEWER_EJABBERD);
-        assertTrue(pair.bench.server(ALPHA).report().version().startsWith("24."));
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        if (pair != null) {
-            pair.close();
-        }
-    }
-
-    @BeforeEach
-    void reset() throws Exception {
-        pair.reset();
-    }
-
-    @Override
-    public ChatPair pair() {
-        return pair;
+    void requireVersion24() throws Exception {
+        assertTrue(pair().bench.server(ALPHA).report().version().startsWith("24."));
     }
 
     /** Logs ann in by SASL2 (XEP-0388) with Bind 2, and returns the server's answer. */
@@ -67,18 +46,18 @@ class PresenceNewerEjabberdTest implements DeliveryScenarios, RoomScenarios, Acc
                 "<success.*</success>");
     }
 
-    private static BareStream connect(String place) throws Exception {
+    private BareStream connect(String place) throws Exception {
         return new BareStream(
-                pair.bench.site,
+                pair().bench.site,
                 PresenceBench.address(place),
-                pair.bench.port,
+                pair().bench.port,
                 " from='ann@" + ChatSite.DOMAIN + "'");
     }
 
     @ParameterizedTest
     @CsvSource({"chat-a, <resumed", "chat-b, <failed"})
     void aResumptionInsideSasl2RepeatsNothing(String place, String outcome) throws Exception {
-        ChatDevice bob = pair.online("bob", "desk", B);
+        ChatDevice bob = pair().online("bob", "desk", B);
         String resume;
         try (BareStream first = connect(A)) {
             String id = login(first, "").replaceAll(".*<enabled [^>]*id='([^']*)'.*", "$1");
@@ -105,12 +84,12 @@ class PresenceNewerEjabberdTest implements DeliveryScenarios, RoomScenarios, Acc
 
     @Test
     void itStartsWithoutItsDatabase() throws Exception {
-        pair.bench.kill(BETA);
+        pair().bench.kill(BETA);
 
-        pair.bench.start(BETA, "127.0.0.1:1");
+        pair().bench.start(BETA, "127.0.0.1:1");
 
-        PresenceBench.until("beta is ready", () -> pair.bench.answers(BETA));
-        pair.bench.whole();
-        pair.online("ann", "desk", B).chat("bob", "it works");
+        PresenceBench.until("beta is ready", () -> pair().bench.answers(BETA));
+        pair().bench.whole();
+        pair().online("ann", "desk", B).chat("bob", "it works");
     }
 }
