@@ -115,7 +115,8 @@ class WizardIT {
         newcomer.keeps("first");
         newcomer.signsIn();
         newcomer.clicks("[data-what=invite]");
-        Matcher line = BareHosts.CODE.matcher(newcomer.reads("pre.line", "understudy join"));
+        Matcher line =
+                BareHosts.CODE.matcher(newcomer.reads("[role=group] pre.line", "understudy join"));
         assertTrue(line.find());
         newcomer.keeps("code");
         for (String host : List.of(Layout.BETA, Layout.WITNESS)) {
