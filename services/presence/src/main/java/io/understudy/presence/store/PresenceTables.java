@@ -98,7 +98,6 @@ public final class PresenceTables {
                     connection, "DELETE FROM " + table + " WHERE username = ANY (?)", names);
         }
         BoundSql.change(connection, "DELETE FROM pubsub_node WHERE host = ANY (?)", addresses);
-        BoundSql.change(connection, "DELETE FROM muc_registered WHERE jid = ANY (?)", addresses);
         BoundSql.change(
                 connection,
                 "INSERT INTO understudy_presence_removal (name) SELECT unnest(?::text[])",
