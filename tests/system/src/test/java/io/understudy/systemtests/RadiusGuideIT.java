@@ -68,6 +68,7 @@ class RadiusGuideIT {
         pair.switchOver("radius");
         pair.awaitOutput(BareHosts.CLIENT, PEAP, "^SUCCESS$");
 
+        pair.awaitOutput(Layout.ALPHA, "understudy status", "alpha is in sync");
         hosts.type(Layout.ALPHA, "understudy fallback radius --wait 60s");
         hosts.type(Layout.ALPHA, "understudy disable radius --yes");
         assertEquals("", hosts.type(Layout.BETA, "ss -Hlun sport 1812").strip());
