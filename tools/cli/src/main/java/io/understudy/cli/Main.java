@@ -72,6 +72,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -95,14 +97,7 @@ public final class Main {
     }
 
     private static CommandLine commandLine(String[] arguments, Console console) {
-        CommandLine line = new CommandLine(new Understudy());
-        if (arguments.length > 0 && arguments[0].equals("radius")) {
-            // Logins wait for a server that is started again; all commands take half of its start.
-            line.addSubcommand(new RadiusCommand(console));
-        } else {
-            addAll(line, console);
-            CommandList.install(line, console.messages());
-        }
+        CommandLine line = commandsFor(arguments.length > 0 ? arguments[0] : "", console);
         line.setResourceBundle(console.messages().bundle());
         line.setOut(writer(console.out()));
         line.setErr(writer(console.err()));
@@ -113,7 +108,25 @@ public final class Main {
         return line;
     }
 
-    private static void addAll(CommandLine line, Console console) {
+    /** Builds only what the first argument needs: building every command doubles the start time. */
+    private static CommandLine commandsFor(String first, Console console) {
+        if (first.equals("radius")) {
+            // Logins wait for a server that is started again.
+            return new CommandLine(new Understudy()).addSubcommand(new RadiusCommand(console));
+        }
+        CommandLine line = commands(console, first::equals);
+        if (!line.getSubcommands().containsKey(first)) {
+            line = commands(console, name -> true);
+            line.addSubcommand(new CompletionCommand(console));
+            line.addSubcommand(new ManualCommand(console));
+            CommandList.install(line, console.messages());
+        }
+        return line;
+    }
+
+    /** Returns the simple commands, and those large groups whose name is {@code needed}. */
+    private static CommandLine commands(Console console, Predicate<String> needed) {
+        CommandLine line = new CommandLine(new Understudy());
         line.addSubcommand(new DemoCommand(console));
         line.addSubcommand(new DemoWriterCommand(console));
         CommandLine nodes = new CommandLine(new NodeCommand(console));
@@ -166,9 +179,15 @@ public final class Main {
         line.addSubcommand(
                 "files",
                 new CommandLine(new CommandGroup()).addSubcommand(new FileSyncCommand(console)));
-        SplitCommands.add(line, console);
-        ClusterBackupCommands.add(line, console);
-        CopyCommands.add(line, console);
+        if (needed.test("split")) {
+            SplitCommands.add(line, console);
+        }
+        if (needed.test("cluster-backup")) {
+            ClusterBackupCommands.add(line, console);
+        }
+        if (Stream.of("backup", "restore", "preflight", "import").anyMatch(needed)) {
+            CopyCommands.add(line, console);
+        }
         CommandLine services = new CommandLine(new CommandGroup());
         services.addSubcommand("start", new ServiceActCommand(console, "start", "RUNNING"));
         services.addSubcommand(new ServiceStopCommand(console));
@@ -181,13 +200,22 @@ public final class Main {
         CommandLine store = hidden(new CommandGroup());
         store.addSubcommand(new StoreResetCommand(console));
         line.addSubcommand("store", store);
-        PeopleCommands.add(line, console);
-        CertificateCommands.add(line, console);
-        NoticeCommands.add(line, console);
-        UserCommands.addTo(line, console);
-        AaaCommands.addTo(line, console);
-        line.addSubcommand(new CompletionCommand(console));
-        line.addSubcommand(new ManualCommand(console));
+        if (needed.test("people")) {
+            PeopleCommands.add(line, console);
+        }
+        if (needed.test("certificates")) {
+            CertificateCommands.add(line, console);
+        }
+        if (needed.test("notices")) {
+            NoticeCommands.add(line, console);
+        }
+        if (needed.test("users")) {
+            UserCommands.addTo(line, console);
+        }
+        if (needed.test("aaa")) {
+            AaaCommands.addTo(line, console);
+        }
+        return line;
     }
 
     /** Returns a command that is kept for old scripts: it works, but no help lists it. */
