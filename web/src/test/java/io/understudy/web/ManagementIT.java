@@ -25,6 +25,7 @@ import io.understudy.part.store.PartPostgres;
 import io.understudy.part.view.SheetReport;
 import io.understudy.presence.store.PresenceTables;
 import io.understudy.testsupport.EmbeddedPostgres;
+import io.understudy.testsupport.TestCache;
 import io.understudy.web.security.AdminToken;
 import jakarta.annotation.Resource;
 import jakarta.batch.operations.JobOperator;
@@ -60,11 +61,13 @@ import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 
 /** Service beans, resources and import jobs on Payara's transactions and pools, with PostgreSQL. */
+@Tag("full")
 @ExtendWith(ArquillianExtension.class)
 class ManagementIT {
 
@@ -90,7 +93,8 @@ class ManagementIT {
         return ShrinkWrap.create(ZipImporter.class, "understudy.war")
                 .importFrom(new File("target/understudy.war"))
                 .as(WebArchive.class)
-                .addClasses(PartPostgres.class, EmbeddedPostgres.class, ServiceFixture.class)
+                .addClasses(PartPostgres.class, ServiceFixture.class)
+                .addClasses(EmbeddedPostgres.class, TestCache.class)
                 .addPackages(true, "org.awaitility", "org.hamcrest");
     }
 

@@ -268,7 +268,8 @@ final class RestServer implements AutoCloseable {
             char[] nothing = new char[0];
             KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
             Certificate[] own = {CertificateWriter.plain(NodeName.of("alpha"), keys)};
-            KeyStore store = KeyStore.getInstance("PKCS12");
+            // PKCS12 would derive a key from the password at every start.
+            KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, nothing);
             store.setKeyEntry("alpha", keys.getPrivate(), nothing, own);
             KeyManagerFactory managers =

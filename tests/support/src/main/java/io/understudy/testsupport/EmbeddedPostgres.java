@@ -1,9 +1,11 @@
 package io.understudy.testsupport;
 
 import java.io.BufferedInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,10 +17,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 
-/**
- * The PostgreSQL programs that the product ships, for tests of the services. They are unpacked once
- * per JVM and deleted when it exits.
- */
+/** The PostgreSQL programs that the product ships, for tests of the services. */
 public final class EmbeddedPostgres {
 
     private static final String ARCHIVE =
@@ -35,7 +34,8 @@ public final class EmbeddedPostgres {
 
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
-    private static Path home;
+    private static final String INITDB_OPTIONS =
+            "--auth=trust --encoding=UTF8 --locale=C.UTF-8 --no-sync";
 
     private EmbeddedPostgres() {}
 
@@ -46,7 +46,8 @@ public final class EmbeddedPostgres {
             command.addAll(
                     List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"));
         }
-        command.add(home().resolve("bin").resolve(program).toString());
+        Path home = TestCache.entry("embedded-postgresql", EmbeddedPostgres::unpack);
+        command.add(home.resolve("bin").resolve(program).toString());
         command.addAll(List.of(arguments));
         return command;
     }
@@ -71,14 +72,33 @@ public final class EmbeddedPostgres {
         }
     }
 
-    private static synchronized Path home() throws IOException {
-        if (home == null) {
-            Path directory = Files.createTempDirectory("understudy-postgresql-");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(directory)));
-            unpack(directory);
-            home = directory;
+    /** Fills {@code data} as initdb does, with {@code user} as superuser and no passwords. */
+    public static void initialize(Path data, String user) throws IOException {
+        Path template =
+                TestCache.entry(
+                        "initdb-" + user,
+                        directory -> {
+                            if (ROOT) {
+                                Files.setAttribute(directory, "unix:uid", NOBODY);
+                            }
+                            String options = INITDB_OPTIONS + " -U " + user + " -D";
+                            List<String> initdb = command("initdb", options.split(" "));
+                            initdb.add(directory.toString());
+                            run(initdb);
+                        });
+        run(List.of("cp", "-a", template.toString(), data.toString()));
+    }
+
+    private static void run(List<String> command) throws IOException {
+        Process process =
+                new ProcessBuilder(command)
+                        .directory(new File("/"))
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException(command + ": " + output);
         }
-        return home;
     }
 
     private static void unpack(Path directory) throws IOException {

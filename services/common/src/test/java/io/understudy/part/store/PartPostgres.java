@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,18 +29,7 @@ public class PartPostgres implements AutoCloseable {
             port = free.getLocalPort();
         }
         String data = directory.resolve("data").toString();
-        run(
-                EmbeddedPostgres.command(
-                        "initdb",
-                        "-D",
-                        data,
-                        "-U",
-                        USER,
-                        "-A",
-                        "trust",
-                        "-E",
-                        "UTF8",
-                        "--no-sync"));
+        EmbeddedPostgres.initialize(Path.of(data), USER);
         server =
                 builder(
                                 EmbeddedPostgres.command(
@@ -62,14 +50,6 @@ public class PartPostgres implements AutoCloseable {
 
     private static ProcessBuilder builder(List<String> command) {
         return new ProcessBuilder(command).directory(new File("/")).redirectErrorStream(true);
-    }
-
-    private static void run(List<String> command) throws Exception {
-        Process process = builder(command).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(command + ": " + said);
-        }
     }
 
     private void awaitAnswer() throws Exception {

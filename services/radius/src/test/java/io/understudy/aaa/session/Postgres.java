@@ -37,16 +37,7 @@ public final class Postgres implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        String data = directory.resolve("data").toString();
-        run(
-                EmbeddedPostgres.command(
-                        "initdb",
-                        "--pgdata=" + data,
-                        "--username=radius",
-                        "--auth=trust",
-                        "--encoding=UTF8",
-                        "--locale=C.UTF-8",
-                        "--no-sync"));
+        EmbeddedPostgres.initialize(directory.resolve("data"), "radius");
         start();
         query("CREATE DATABASE radius", "postgres");
     }

@@ -34,7 +34,7 @@ class LeftBehindTest {
 
     @Test
     void bothCopiesGoTheirOwnWay() throws Exception {
-        PostgresBinaries binaries = PostgresBinaries.unpacked(directory);
+        PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             DatabasePair.Side alpha = pair.alpha;

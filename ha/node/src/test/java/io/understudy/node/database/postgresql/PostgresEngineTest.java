@@ -43,9 +43,6 @@ class PostgresEngineTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final int PORT = DatabasePair.freePort();
 
-    @TempDir(factory = QuickDirectory.class)
-    static Path programs;
-
     private static PostgresBinaries binaries;
 
     @TempDir(factory = QuickDirectory.class)
@@ -58,10 +55,7 @@ class PostgresEngineTest {
 
     @BeforeAll
     static void unpack() throws Exception {
-        long begun = System.nanoTime();
-        binaries = PostgresBinaries.unpacked(programs);
-        System.out.printf("programs unpacked after %d ms%n", since(begun));
-        programs.toFile().setExecutable(true, false);
+        binaries = SharedBinaries.get();
     }
 
     @BeforeEach
