@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** One execution of a backup job: its steps, and what they share. The passphrase stays in here. */
@@ -74,10 +75,10 @@ final class BackupJob {
         lastProgress = nanos.getAsLong();
     }
 
-    void write(ArchiveSource source) throws IOException {
+    void write(ArchiveSource source, Function<Passphrase, ArchiveKey> keys) throws IOException {
         BackupManifest manifest = source.manifest(begun.id(), begun.started());
         warnings = manifest.warnings();
-        ArchiveKey key = ArchiveKey.create(passphrase);
+        ArchiveKey key = keys.apply(passphrase);
         directory.write(
                 begun.archive(),
                 out ->

@@ -1,5 +1,6 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.cluster.backup.ArchiveKey;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.Passphrase;
 import io.understudy.cluster.peer.PeerJson;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Function;
 
 /** Starts the backup jobs of this node under the cluster's lock, and records how they end. */
 final class BackupJobs {
@@ -55,6 +57,7 @@ final class BackupJobs {
     private final BackupPlanRepository plans;
     private final ArchiveSource source;
     private final ArchiveCatalog catalog;
+    private final Function<Passphrase, ArchiveKey> keys;
     private final Deque<BackupJob> jobs = new ConcurrentLinkedDeque<>();
 
     /** Exists while a backup runs, so that the next start can report it as interrupted. */
@@ -66,13 +69,15 @@ final class BackupJobs {
             Launcher launcher,
             BackupPlanRepository plans,
             ArchiveSource source,
-            ArchiveCatalog catalog) {
+            ArchiveCatalog catalog,
+            Function<Passphrase, ArchiveKey> keys) {
         this.node = node;
         this.locks = locks;
         this.launcher = launcher;
         this.plans = plans;
         this.source = source;
         this.catalog = catalog;
+        this.keys = keys;
         journal = node.data().resolve("cluster-backup-running.json");
     }
 
@@ -202,7 +207,7 @@ final class BackupJobs {
         job.workOn(Thread.currentThread());
         try {
             switch (step) {
-                case WRITE -> job.write(source);
+                case WRITE -> job.write(source, keys);
                 case CHECK -> job.checkAndPublish();
                 case PRUNE -> job.prune(plans.plan().keep());
                 case VERIFY -> job.verify(catalog.open(catalog.find(job.snapshot().archive())));

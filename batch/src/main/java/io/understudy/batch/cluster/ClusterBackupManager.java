@@ -1,5 +1,6 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.cluster.backup.ArchiveKey;
 import io.understudy.ejb.RecoveryManager;
 import io.understudy.ejb.RunningNode;
 import io.understudy.ejb.grid.ClusterJobs;
@@ -67,7 +68,8 @@ public class ClusterBackupManager implements ClusterBackupProvider {
                         Path.of(System.getProperty(RecoveryManager.SECRET)),
                         locks,
                         (job, run) ->
-                                threads.execute(() -> inContext.execute(() -> launch(job, run))));
+                                threads.execute(() -> inContext.execute(() -> launch(job, run))),
+                        ArchiveKey::create);
         runtime.open(service.jobs());
         ticks =
                 threads.scheduleWithFixedDelay(

@@ -1,5 +1,6 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.cluster.backup.ArchiveKey;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.Passphrase;
 import io.understudy.core.config.parse.Problem;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The cluster backups of one node: answers requests, and starts what the schedule says is due. */
@@ -53,12 +55,13 @@ final class ClusterBackupService implements ClusterBackups, AutoCloseable {
             Path nodeFile,
             Path secretFile,
             ClusterJobs locks,
-            BackupJobs.Launcher launcher) {
+            BackupJobs.Launcher launcher,
+            Function<Passphrase, ArchiveKey> keys) {
         this.node = node;
         plans = new BackupPlanRepository(node);
         source = new ArchiveSource(node, nodeFile, secretFile);
         catalog = new ArchiveCatalog(node, plans);
-        jobs = new BackupJobs(node, locks, launcher, plans, source, catalog);
+        jobs = new BackupJobs(node, locks, launcher, plans, source, catalog, keys);
         started = node.nanos().getAsLong();
         jobs.reportInterrupted();
     }

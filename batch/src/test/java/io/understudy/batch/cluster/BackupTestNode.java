@@ -1,6 +1,7 @@
 package io.understudy.batch.cluster;
 
 import io.understudy.batch.testing.LoopbackNode;
+import io.understudy.cluster.backup.ArchiveKey;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.Secret;
@@ -86,7 +87,8 @@ final class BackupTestNode implements AutoCloseable {
                         directory.resolve("node.properties"),
                         secretFile,
                         new ClusterJobs(),
-                        this::run);
+                        this::run,
+                        passphrase -> ArchiveKey.create(passphrase, 10));
         peering.start();
     }
 

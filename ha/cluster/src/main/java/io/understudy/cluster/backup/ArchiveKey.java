@@ -60,7 +60,8 @@ public final class ArchiveKey {
         return create(passphrase, ITERATIONS);
     }
 
-    static ArchiveKey create(Passphrase passphrase, int iterations) {
+    /** As {@link #create(Passphrase)}, with a chosen cost. Tests use few iterations. */
+    public static ArchiveKey create(Passphrase passphrase, int iterations) {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
         return new ArchiveKey(passphrase, iterations, salt);

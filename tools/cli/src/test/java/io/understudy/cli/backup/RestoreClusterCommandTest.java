@@ -65,7 +65,7 @@ class RestoreClusterCommandTest {
                         List.of());
         Files.writeString(directory.resolve("passphrase"), "correct horse battery\n");
         try (OutputStream out = Files.newOutputStream(directory.resolve("archive"))) {
-            ArchiveKey key = ArchiveKey.create(Passphrase.of("correct horse battery"));
+            ArchiveKey key = ArchiveKey.create(Passphrase.of("correct horse battery"), 10);
             ArchiveWriter.write(out, key, manifest, writer -> {});
         }
         // As root, the databases' account has to pass.
