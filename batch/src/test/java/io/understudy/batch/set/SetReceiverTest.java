@@ -132,8 +132,11 @@ class SetReceiverTest {
             send(receiver, 3);
             int durable = 0;
             while (durable < 3) {
-                durable = told.poll(20, TimeUnit.SECONDS);
+                Integer next = told.poll(20, TimeUnit.SECONDS);
+                assertTrue(next != null && next >= durable, next + " after " + durable);
+                durable = next;
             }
+            assertEquals(3, durable);
         }
     }
 

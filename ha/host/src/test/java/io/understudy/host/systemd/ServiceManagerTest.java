@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,9 +110,19 @@ class ServiceManagerTest {
     @Test
     void aPathThatNobodyReadsCostsALineInTheLog() {
         String nobody = directory.resolve("nobody").toString();
+        Logger log = Logger.getLogger(ServiceManager.class.getName());
+        log.setFilter(line -> said.add(line.getLevel() + " " + line.getMessage()));
         try (ServiceManager manager = ServiceManager.of(Map.of("NOTIFY_SOCKET", nobody))) {
             manager.stopping();
+            manager.stopping();
+        } finally {
+            log.setFilter(null);
         }
+
+        assertEquals(1, said.size(), said::toString);
+        assertTrue(
+                said.element().startsWith("WARNING systemd does not take notifications"),
+                said::toString);
     }
 
     @Test
