@@ -43,6 +43,11 @@ public record BuiltDistribution(Path home, Jdk jdk) {
         return new BuiltDistribution(home, Jdk.pickedBy(launcher(home)));
     }
 
+    /** Returns the directory of its sources. */
+    Path checkout() {
+        return home.getParent().getParent();
+    }
+
     /** Returns the script {@code bin/understudy}. */
     Path launcher() {
         return launcher(home);

@@ -180,6 +180,16 @@ public final class IncreasingWriter implements AutoCloseable {
         }
     }
 
+    /** Returns the numbers acknowledged before {@code nanos} that the serving database lacks. */
+    public List<Long> lostBefore(long nanos) throws SQLException {
+        List<Acknowledgement> expected = acknowledged();
+        Map<Long, Integer> stored = held(database);
+        return expected.stream()
+                .filter(write -> write.nanos() - nanos < 0 && !stored.containsKey(write.id()))
+                .map(Acknowledgement::id)
+                .toList();
+    }
+
     /** Returns how often the serving database holds each number. */
     public static Map<Long, Integer> held(Connector database) throws SQLException {
         Map<Long, Integer> held = new HashMap<>();

@@ -23,6 +23,10 @@ public final class LoopDisk implements AutoCloseable {
     private static final String FILL =
             "{ dd if=/dev/zero bs=1M count=$2; dd if=/dev/zero bs=4k count=$(($2 * 256)); } >> \"$1\" 2>/dev/null; sync -f \"$1\"";
 
+    /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: nothing more reaches the device. */
+    private static final String STOP_WRITING =
+            "open(D, '<', $ARGV[0]) && ioctl(D, 0x8004587D, my $flags = pack('L', 2)) or die $!";
+
     private static final int FULL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 100;
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -67,11 +71,15 @@ public final class LoopDisk implements AutoCloseable {
         Files.createDirectories(where);
         run("truncate", "-s", megabytes + "M", image.toString());
         run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
-        run("mount", "-o", "loop,errors=remount-ro", image.toString(), where.toString());
         LoopDisk disk = new LoopDisk(image, where);
+        disk.mountImage();
         // Also when this process is told to end: a disk that stays frozen hangs whoever looks.
         Runtime.getRuntime().addShutdownHook(new Thread(disk::closeAtEnd, "close-disk"));
         return disk;
+    }
+
+    private void mountImage() throws IOException {
+        run("mount", "-o", "loop,errors=remount-ro", image.toString(), where.toString());
     }
 
     private void closeAtEnd() {
@@ -147,6 +155,16 @@ public final class LoopDisk implements AutoCloseable {
      */
     public void abort() throws IOException {
         run("mount", "-o", "remount,abort", where.toString());
+    }
+
+    /** Mounts it again without the writes that were not synced. Nothing may be using it. */
+    public void losePower() throws IOException {
+        run("perl", "-e", STOP_WRITING, where.toString());
+        run("umount", where.toString());
+        // Deleting the mount point also detaches it in the mount namespaces that have a copy.
+        Files.delete(where);
+        Files.createDirectory(where);
+        mountImage();
     }
 
     /** Makes every write hang in the kernel. */

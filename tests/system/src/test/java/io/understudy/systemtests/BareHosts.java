@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 /**
  * Four hosts that know nothing of Understudy: each has its own files, name, network, systemd and
  * SSH, with one key that opens root's account on all of them, as a site's operators would have.
+ * They start as copies of this machine, with its software, except the servers of {@link
+ * #bootTwoServers}.
  */
 final class BareHosts implements AutoCloseable {
 
@@ -54,6 +56,7 @@ final class BareHosts implements AutoCloseable {
             """;
 
     private final Map<String, SystemdHost> typedAt = new LinkedHashMap<>();
+    private final Map<String, BootedHost> booted = new LinkedHashMap<>();
     private final Path directory;
     private final Path checkout;
     private final Lab lab;
@@ -71,7 +74,7 @@ final class BareHosts implements AutoCloseable {
                         ? ""
                         : "the guide copies files by SSH (Debian: apt install openssh-server)";
         String apt = Files.exists(Path.of("/usr/bin/apt")) ? "" : "the guide installs with apt";
-        return Stream.of(Lab.obstacle(), SystemdHost.obstacle(), ssh, apt)
+        return Stream.of(Lab.obstacle(), SystemdHost.obstacle(), BootedHost.obstacle(), ssh, apt)
                 .filter(obstacle -> !obstacle.isEmpty())
                 .findFirst();
     }
@@ -85,6 +88,42 @@ final class BareHosts implements AutoCloseable {
     static BareHosts makeTwoServers() throws IOException, InterruptedException {
         BuiltPackages.debs();
         return make(Lab.makeWithGateway(), List.of(Layout.ALPHA, Layout.BETA, CLIENT));
+    }
+
+    /** Boots two minimal servers behind a gateway, and makes the client. */
+    static BareHosts bootTwoServers() throws IOException, InterruptedException {
+        BareHosts hosts = make(Lab.makeWithGateway(), List.of(CLIENT));
+        try {
+            // radtest resolves the name of its own host.
+            hosts.type(CLIENT, "echo 10.77.0.4 client >> /etc/hosts");
+            hosts.bootNewServers();
+            return hosts;
+        } catch (IOException | RuntimeException | AssertionError e) {
+            hosts.close();
+            throw e;
+        }
+    }
+
+    /** Boots two empty servers. Those that had their names and addresses are destroyed first. */
+    void bootNewServers() throws IOException {
+        destroyServers();
+        for (String node : Layout.NODES) {
+            Path disks = Files.createTempDirectory(directory, node + "-");
+            booted.put(node, BootedHost.create(node, lab, disks));
+            server(node).powerOn();
+        }
+    }
+
+    private void destroyServers() throws IOException {
+        for (BootedHost server : booted.values()) {
+            server.close();
+        }
+        booted.clear();
+    }
+
+    /** Returns a server of {@link #bootTwoServers}, for its power and its disk. */
+    BootedHost server(String node) {
+        return booted.get(node);
     }
 
     private static BareHosts make(Lab lab, List<String> names)
@@ -122,6 +161,8 @@ final class BareHosts implements AutoCloseable {
         ssh-keygen -A
         rm -f /etc/machine-id
         od -An -N16 -tx1 /dev/urandom | tr -d ' ' > /etc/machine-id
+        # This machine's name server is out of their reach, and each lookup would time out.
+        rm -f /etc/resolv.conf
         # The hosts have no package mirror: "apt install" only checks that a package is there.
         echo 'APT::Get::Upgrade "false";' > /etc/apt/apt.conf.d/99test
         # Indexing all manual pages of the test machine would slow each installation down.
@@ -141,12 +182,14 @@ final class BareHosts implements AutoCloseable {
     }
 
     SystemdHost at(String host) {
-        return typedAt.get(host);
+        return booted.containsKey(host) ? server(host).system() : typedAt.get(host);
     }
 
     /** Returns a node's data directory as this host sees it. */
     Path data(String host) {
-        return directory.resolve(host + "-files/changed/var/lib/understudy");
+        return booted.containsKey(host)
+                ? server(host).dataDisk().where()
+                : directory.resolve(host + "-files/changed/var/lib/understudy");
     }
 
     /** How the guide's blocks of commands are typed. */
@@ -167,8 +210,13 @@ final class BareHosts implements AutoCloseable {
 
     /** Returns a section of a page, from its heading to the next one of that level. */
     String section(String page, String heading) throws IOException {
+        return section(checkout, page, heading);
+    }
+
+    /** Returns a section of the manual in any release's checkout. */
+    static String section(Path checkout, String page, String heading) throws IOException {
         return Pattern.compile("(?s)\n## " + Pattern.quote(heading) + "\n.*?(?=\n## |\\z)")
-                .matcher(page(page))
+                .matcher(Files.readString(checkout.resolve("docs").resolve(page)))
                 .results()
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no section " + heading))
@@ -280,6 +328,7 @@ final class BareHosts implements AutoCloseable {
         if (!Files.exists(directory)) {
             return;
         }
+        destroyServers();
         typedAt.values().forEach(SystemdHost::close);
         keepLogs(directory.getFileName().toString());
         lab.close();

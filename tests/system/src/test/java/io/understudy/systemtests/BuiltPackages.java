@@ -19,7 +19,7 @@ final class BuiltPackages {
     private BuiltPackages() {}
 
     static Path checkout() {
-        return BuiltDistribution.find().home().getParent().getParent();
+        return BuiltDistribution.find().checkout();
     }
 
     /** Returns the .deb of a node and that of a witness, as the guides build them. */
@@ -27,15 +27,28 @@ final class BuiltPackages {
         return build(Map.of(), "deb", "amd64");
     }
 
+    /** Returns the .deb files of a released commit, with the version that they had. */
+    static List<Path> debsOf(BuiltDistribution released, String commit)
+            throws IOException, InterruptedException {
+        String time = succeed("git", "log", "-1", "--format=%ct", commit).strip();
+        return build(released, Map.of("SOURCE_DATE_EPOCH", time), "deb", "amd64");
+    }
+
     /** Returns the files for the arguments of {@code bin/package}; the witness's come last. */
     static List<Path> build(Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
-        BuiltDistribution.find().markBuilt();
+        return build(BuiltDistribution.find(), environment, arguments);
+    }
+
+    private static List<Path> build(
+            BuiltDistribution distribution, Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
+        distribution.markBuilt();
+        Path checkout = distribution.checkout();
         List<String> command = new ArrayList<>(List.of("env"));
         environment.forEach((name, value) -> command.add(name + "=" + value));
-        command.add("bin/package");
+        command.add(checkout.resolve("bin/package").toString());
         command.addAll(List.of(arguments));
-        Path checkout = checkout();
         return succeed(command.toArray(String[]::new))
                 .lines()
                 .filter(line -> line.matches("\\S+\\.(deb|rpm|tar\\.gz)"))

@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A pair installed by steps 1 to 4 of the set-up guide, on which tests follow the set-up pages of
@@ -98,6 +102,44 @@ final class GuidePair implements AutoCloseable {
                 Layout.ALPHA,
                 "understudy status",
                 instance + " is active on alpha; standby beta is ready");
+    }
+
+    /** Waits until one node is active and the other can take over. Returns the active one. */
+    String awaitRedundancy() {
+        return Await.value(
+                "the standby can take over",
+                LIMIT,
+                () -> Layout.NODES.stream().map(this::status).collect(Collectors.joining("\n")),
+                () -> {
+                    Await.pass(Duration.ofMillis(500));
+                    Optional<String> seen = protectedActive(Layout.ALPHA);
+                    return seen.filter(node -> seen.equals(protectedActive(Layout.BETA)));
+                });
+    }
+
+    private String status(String node) {
+        return hosts.at(node).type("understudy status; understudy events | tail -n 30").output();
+    }
+
+    /** Returns the first instance's active node, if {@code asked} sees a ready standby. */
+    private Optional<String> protectedActive(String asked) {
+        Command answer = hosts.at(asked).type(curl(asked, "cluster") + " --fail --max-time 2");
+        if (answer.status() != 0) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode instance =
+                    new JsonMapper().readTree(answer.output()).at("/groups/0/instances/0");
+            JsonNode copies = instance.path("databases");
+            boolean ready =
+                    instance.path("promotable").asBoolean()
+                            && copies.findValuesAsText("role")
+                                    .containsAll(List.of("PRIMARY", "STANDBY"))
+                            && copies.valueStream().noneMatch(copy -> copy.hasNonNull("problem"));
+            return Optional.ofNullable(instance.path("active").textValue()).filter(node -> ready);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Repeats a command until its output matches {@code pattern}. */

@@ -1,6 +1,7 @@
 package io.understudy.systemtests;
 
 import static io.understudy.systemtests.BareHosts.CLIENT;
+import static io.understudy.systemtests.DebianDatabases.PSQL;
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -23,28 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class OwnDatabasesGuideIT {
 
     private static final String PAGE = "own-databases.md";
-    private static final String PSQL = "cd /; runuser -u postgres -- psql -XAt ";
-
-    /** The hosts' systemd starts without units, and has not run systemd-tmpfiles. */
-    private static final String FRESH_POSTGRESQL =
-            """
-            rm -rf /etc/postgresql/* /var/lib/postgresql/*
-            install -d -o postgres -g postgres /run/postgresql
-            version=$(ls /usr/lib/postgresql | sort -n | tail -n 1)
-            pg_createcluster --port 5432 $version main > /dev/null
-            echo 'host all app all scram-sha-256' >> /etc/postgresql/$version/main/pg_hba.conf
-            systemctl start postgresql@$version-main
-            echo postgresql@$version-main
-            """;
-
-    private static final String FRESH_MARIADB =
-            """
-            rm -rf /var/lib/mysql
-            mariadb-install-db --user=mysql --skip-test-db
-            install -d -o mysql -g mysql /run/mysqld
-            install -d -o zabbix -g zabbix /run/zabbix
-            systemctl start mariadb || { systemctl status mariadb; exit 1; }
-            """;
 
     /** As the package's README.Debian describes it, and an item that accepts values. */
     private static final String ZABBIX =
@@ -52,8 +31,6 @@ class OwnDatabasesGuideIT {
             mariadb <<END
             CREATE DATABASE zabbix CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
             GRANT ALL ON zabbix.* TO zabbix@localhost IDENTIFIED BY 'its secret';
-            CREATE DATABASE app;
-            GRANT ALL ON app.* TO app@'%' IDENTIFIED BY 'secret';
             CREATE TABLE app.cache (id int) ENGINE = MEMORY;
             END
             cd /usr/share/zabbix-server-mysql
@@ -85,16 +62,11 @@ class OwnDatabasesGuideIT {
         hosts.type(
                 ALPHA,
                 "echo '{group: campus, nodes: [alpha, beta], instances: [{name: idle}]}' > empty.yaml; understudy apply -f empty.yaml");
-        String unit = "";
         for (String node : Layout.NODES) {
-            hosts.restoreUnit(node, "postgresql@.service");
             pair.awaitOutput(node, "pidof postgres || echo none", "none");
-            unit = hosts.type(node, FRESH_POSTGRESQL).lines().reduce("", (first, last) -> last);
         }
-        hosts.type(
-                ALPHA,
-                PSQL
-                        + "-c \"CREATE ROLE app LOGIN PASSWORD 'secret'\" -c 'CREATE DATABASE app OWNER app' -c 'CREATE UNLOGGED TABLE cache ()'");
+        String unit = DebianDatabases.startPostgresql(hosts);
+        hosts.type(ALPHA, PSQL + "-c 'CREATE UNLOGGED TABLE cache ()'");
 
         StringBuilder shown = new StringBuilder();
         pair.follow(PAGE, "PostgreSQL", (host, lines) -> shown.append(hosts.type(host, lines)));
@@ -102,8 +74,8 @@ class OwnDatabasesGuideIT {
         pair.awaitReady("shop");
         assertTrue(hosts.type(ALPHA, "understudy db set-aside shop").contains("main.aside-"));
 
-        String url = "jdbc:postgresql://10.77.0.100/app?connectTimeout=1&socketTimeout=2";
-        new AdoptedFaults(pair, new AdoptedFaults.Server("shop", unit, "postgres", url)).run();
+        IncreasingWriter.Connector client = DebianDatabases::connectToPostgresql;
+        new AdoptedFaults(pair, new AdoptedFaults.Server("shop", unit, "postgres", client)).run();
 
         hosts.type(BETA, "understudy db release shop --yes");
         assertEquals("active", hosts.at(ALPHA).property(unit, "ActiveState"));
@@ -114,10 +86,10 @@ class OwnDatabasesGuideIT {
 
     @Test
     void zabbixAndItsMariaDbSurviveEachFault() throws Exception {
+        DebianDatabases.startMariaDb(hosts);
         for (String node : Layout.NODES) {
-            hosts.restoreUnit(node, "mariadb.service");
             hosts.restoreUnit(node, "zabbix-server.service");
-            hosts.type(node, FRESH_MARIADB);
+            hosts.type(node, "install -d -o zabbix -g zabbix /run/zabbix");
         }
         hosts.type(ALPHA, ZABBIX);
         pair.follow(
@@ -139,8 +111,8 @@ class OwnDatabasesGuideIT {
         hosts.type(BETA, "understudy fallback zabbix --wait 90s");
         pair.awaitReady("zabbix");
 
-        String url = "jdbc:mariadb://10.77.0.100/app?connectTimeout=1000&socketTimeout=2000";
-        new AdoptedFaults(pair, new AdoptedFaults.Server("zabbix", "mariadb", "mariadbd", url))
+        IncreasingWriter.Connector client = DebianDatabases::connectToMariaDb;
+        new AdoptedFaults(pair, new AdoptedFaults.Server("zabbix", "mariadb", "mariadbd", client))
                 .run();
         send(ALPHA, 3, "1,2,3");
 

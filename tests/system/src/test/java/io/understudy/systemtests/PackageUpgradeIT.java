@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.testsupport.Timing;
+import io.understudy.systemtests.lab.Wires;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,22 +67,6 @@ class PackageUpgradeIT {
             understudy apply -f campus.yaml
             """;
 
-    /** A switch that knows only the virtual address, and retransmits each second. */
-    private static final String LOGIN =
-            "echo User-Name=%s,User-Password=right,Message-Authenticator=0x00"
-                    + " | radclient -r 15 -t 1 10.77.0.100 auth between-us";
-
-    private static final String LOGINS =
-            """
-            while :; do
-                began=$(date +%%s%%3N)
-                if %s >> radclient.log 2>&1; then result=accepted; else result=failed; fi
-                echo $result $(($(date +%%s%%3N) - began))
-                sleep 0.2
-            done > logins 2>&1 &
-            """
-                    .formatted(LOGIN.formatted("alice"));
-
     private GuidePair pair;
     private BareHosts hosts;
 
@@ -108,16 +92,16 @@ class PackageUpgradeIT {
             hosts = made;
             // On Java 25 that release does not start unless the host's name resolves.
             Layout.NODES.forEach(n -> hosts.type(n, "echo 127.0.1.1 " + n + " >> /etc/hosts"));
-            pair = GuidePair.install(hosts, released.get().home().getParent().getParent());
+            pair = GuidePair.install(hosts, released.get().checkout());
             serveRadius();
-            hosts.type(BareHosts.CLIENT, LOGINS);
+            RadiusLogins logins = RadiusLogins.start(pair);
 
             upgradeByTheManual(packages);
             hosts.type(ALPHA, "understudy fallback radius --wait 60s");
             awaitProtected();
             addUser(ALPHA, "bob");
             upgradeTheStandbyAgain(later);
-            assertNoLoginFailed();
+            logins.assertAllAccepted("upgrades from " + RELEASE, Duration.ofSeconds(3));
             purgeKeepsTheData();
         }
     }
@@ -131,7 +115,7 @@ class PackageUpgradeIT {
                 ALPHA,
                 "POST",
                 "aaa/devices",
-                "{\"address\": \"10.77.0.0/24\", \"name\": \"floor\", \"secret\": \"between-us\"}");
+                "{\"address\": \"10.77.0.0/24\", \"name\": \"floor\", \"secret\": \"its secret\"}");
         addUser(ALPHA, "alice");
     }
 
@@ -139,10 +123,10 @@ class PackageUpgradeIT {
         // The old release requires both flags.
         String user =
                 """
-                {"name": "%s", "password": "right", "withoutPassword": false, "blocked": false}"""
+                {"name": "%s", "password": "her password", "withoutPassword": false, "blocked": false}"""
                         .formatted(name);
         pair.request(node, "POST", "aaa/users", user);
-        pair.awaitOutput(BareHosts.CLIENT, LOGIN.formatted(name), "Received Access-Accept");
+        RadiusLogins.awaitAccepted(pair, name, "10.77.0.100");
     }
 
     private void upgradeByTheManual(List<Path> packages) throws IOException {
@@ -207,7 +191,7 @@ class PackageUpgradeIT {
                 """);
         awaitProtected();
         hosts.type(ALPHA, "understudy fallback radius --wait 60s");
-        pair.awaitOutput(BareHosts.CLIENT, LOGIN.formatted("bob"), "Received Access-Accept");
+        RadiusLogins.awaitAccepted(pair, "bob", "10.77.0.100");
     }
 
     private void installWithoutRestart(String host, String lines) {
@@ -245,11 +229,7 @@ class PackageUpgradeIT {
     private void awaitProtected() {
         for (String node : Layout.NODES) {
             pair.awaitOutput(node, "understudy status", PROTECTED);
-            String address = "10.77.0." + (Layout.NODES.indexOf(node) + 1);
-            pair.awaitOutput(
-                    BareHosts.CLIENT,
-                    LOGIN.formatted("alice").replace("10.77.0.100", address),
-                    "Received Access-Accept");
+            RadiusLogins.awaitAccepted(pair, "alice", Wires.address(node));
         }
     }
 
@@ -259,19 +239,5 @@ class PackageUpgradeIT {
 
     private static String unit(String host) {
         return host.equals(WITNESS) ? "understudy-witness.service" : "understudy-node.service";
-    }
-
-    private void assertNoLoginFailed() {
-        List<String> logins = hosts.type(BareHosts.CLIENT, "cat logins").lines().toList();
-        assertEquals(List.of(), logins.stream().filter(l -> !l.startsWith("accepted ")).toList());
-        long longest =
-                logins.stream()
-                        .mapToLong(line -> Long.parseLong(line.split(" ", 2)[1]))
-                        .max()
-                        .orElseThrow();
-        Timing.record(
-                "the slowest of " + logins.size() + " logins during rolling upgrades",
-                Duration.ofMillis(longest),
-                Duration.ofSeconds(3));
     }
 }

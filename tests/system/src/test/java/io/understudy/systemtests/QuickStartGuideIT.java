@@ -1,19 +1,32 @@
 package io.understudy.systemtests;
 
+import static io.understudy.systemtests.Layout.ALPHA;
+import static io.understudy.systemtests.Layout.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.ArrayList;
+import io.understudy.testsupport.Timing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/** The quick start of docs/install.md, typed word for word on hosts with only a headless JRE. */
+/**
+ * The quick start of docs/install.md, typed word for word on two booted hosts. Under write load,
+ * the pair then loses the power of its active host, and is restored from a backup on new hosts.
+ */
 @Tag("system")
 @Order(16)
 @Tag("full")
+@Tag("safety")
 class QuickStartGuideIT {
 
     private static final int MOST_COMMANDS = 8;
@@ -21,38 +34,22 @@ class QuickStartGuideIT {
     /** One program with plain arguments: no list, pipe, redirection, editor or copy. */
     private static final String ONE_COMMAND = "(apt|understudy|radtest) [^;&|<>$`]*";
 
-    private static final String ONLY_HEADLESS_JRE =
-            """
-            find /usr/lib/jvm -mindepth 1 -maxdepth 1 ! -name 'java-17-openjdk-*' -exec rm -rf {} +
-            dpkg -L openjdk-17-jdk-headless openjdk-17-jre 2>/dev/null |
-                grep -E '/bin/.|[.]so$' | xargs rm -f
-            test ! -e /usr/bin/javac
-            """;
+    private static final String ARCHIVE = " /var/lib/site.backup --passphrase-file passphrase";
+    private static final String PASSPHRASE = "echo 'a phrase that is kept elsewhere' > passphrase";
 
-    private final List<String> typed = new ArrayList<>();
-    private GuidePair pair;
-    private String answer = "";
+    private BareHosts hosts;
+    private QuickStart site;
 
     @Test
-    void eightCommandsLeadFromThePackageToAnAcceptedLogin() throws Exception {
-        assumeTrue(BareHosts.obstacle().isEmpty(), () -> BareHosts.obstacle().orElse(""));
-        try (BareHosts hosts = BareHosts.makeTwoServers()) {
-            pair = GuidePair.on(hosts);
-            for (String node : Layout.NODES) {
-                hosts.type(node, ONLY_HEADLESS_JRE);
-                hosts.download(node, BuiltPackages.debs());
-            }
-            // radtest looks up the name of its own host.
-            hosts.type(BareHosts.CLIENT, "echo 10.77.0.4 client >> /etc/hosts");
-
-            pair.follow(
-                    "install.md",
-                    "Quick start",
-                    (host, lines) -> lines.lines().forEach(line -> type(host, line)));
-
-            assertTrue(typed.size() <= MOST_COMMANDS, typed::toString);
-            assertTrue(
-                    answer.matches("(?s).*Received Access-Accept .* from 10.77.0.100:.*"), answer);
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void eightCommandsMakeAPairThatSurvivesAPowerLossAndIsRestoredFromItsBackup() throws Exception {
+        BareHosts.obstacle().ifPresent(Assumptions::abort);
+        try (BareHosts booted = BareHosts.bootTwoServers()) {
+            hosts = booted;
+            site = QuickStart.follow(hosts);
+            List<String> commands = site.commands();
+            assertTrue(commands.size() <= MOST_COMMANDS, commands::toString);
+            commands.forEach(line -> assertTrue(line.matches(ONE_COMMAND), line));
             for (String node : Layout.NODES) {
                 assertEquals(
                         "/usr/lib/systemd/system/understudy-node.service",
@@ -60,26 +57,58 @@ class QuickStartGuideIT {
                                 node,
                                 "readlink -e /etc/systemd/system/*.wants/understudy-node.service"));
             }
+
+            try (WriteLoad load = site.startWriting()) {
+                loseTheActiveHost(load);
+                restoreOnNewHosts(load);
+            }
         }
     }
 
-    private void type(String host, String line) {
-        assertTrue(line.matches(ONE_COMMAND), line);
-        typed.add(line);
-        BareHosts hosts = pair.hosts();
-        if (line.startsWith("radtest ")) {
-            // A new user takes effect within a second, which no person types faster than.
-            pair.awaitOutput(host, line, "Received Access-Accept");
-            answer = hosts.type(host, line);
-        } else if (line.contains(" clients add ")) {
-            hosts.type(host, "echo 'its secret' | " + line);
-        } else if (line.contains(" users add ")) {
-            hosts.type(host, "echo 'her password' | " + line);
-        } else {
-            pair.typeSetup(host, line);
-            if (line.contains(" join ")) {
-                pair.awaitSetup();
-            }
+    private void loseTheActiveHost(WriteLoad load) throws IOException {
+        assertEquals(ALPHA, site.awaitRedundancy());
+        RadiusLogins logins = RadiusLogins.start(site.pair());
+        long began = System.nanoTime();
+
+        hosts.server(ALPHA).losePower();
+
+        load.assertNothingLost();
+        Timing.record(
+                "quick start: no write after a power loss",
+                load.outageSince(began),
+                Duration.ofSeconds(5));
+        hosts.server(ALPHA).powerOn();
+        assertEquals(BETA, site.awaitRedundancy());
+        logins.assertAllAccepted("a power loss", Duration.ofSeconds(5));
+        load.assertNothingLost();
+    }
+
+    private void restoreOnNewHosts(WriteLoad load) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        hosts.type(BETA, PASSPHRASE + "; understudy cluster-backup create" + ARCHIVE);
+        load.assertNothingLost();
+        Path offSite = Files.move(archive(BETA), hosts.directory().resolve("site.backup"));
+
+        hosts.bootNewServers();
+        for (String node : Layout.NODES) {
+            hosts.download(node, BuiltPackages.debs());
+            hosts.type(node, "apt install -y /tmp/understudy_*.deb");
         }
+        Files.move(offSite, archive(ALPHA));
+        CompletableFuture<Void> restore =
+                hosts.beginSetup(
+                        ALPHA, PASSPHRASE + "; understudy cluster-backup restore" + ARCHIVE);
+        hosts.type(BETA, "understudy join " + hosts.awaitCode(ALPHA));
+        restore.join();
+
+        assertEquals(ALPHA, site.awaitRedundancy());
+        site.pair().switchOver("radius");
+        load.awaitWrites();
+        load.assertNothingLostBefore(began);
+        RadiusLogins.awaitAccepted(site.pair(), "alice", "10.77.0.100");
+    }
+
+    private Path archive(String node) {
+        return hosts.server(node).root().resolve("var/lib/site.backup");
     }
 }

@@ -16,6 +16,9 @@ final class ReleasedBuild {
     /** The system property that names its target/dist, where it has been built already. */
     static final String PROPERTY = "understudy.released";
 
+    private static final String MAVEN =
+            "mvn -q -B -T 2 -P!lint -DskipTests -pl :understudy-dist -am package";
+
     private static final long BUILD_MINUTES = 15;
 
     private ReleasedBuild() {}
@@ -39,7 +42,7 @@ final class ReleasedBuild {
         if (!named.isEmpty()) {
             return Optional.of(new BuiltDistribution(Path.of(named).toAbsolutePath(), jdk));
         }
-        Path root = BuiltDistribution.find().home().getParent().getParent();
+        Path root = BuiltDistribution.find().checkout();
         Path sources = root.resolve("tests/system/target/released-" + commit);
         BuiltDistribution released = new BuiltDistribution(sources.resolve("target/dist"), jdk);
         if (Files.exists(released.home().resolve(".built"))) {
@@ -50,8 +53,7 @@ final class ReleasedBuild {
         if (!succeeds(root, log, List.of("git", "archive", "-o", archive, commit))) {
             return Optional.empty();
         }
-        List<String> maven =
-                List.of("mvn", "-q", "-B", "-DskipTests", "-pl", "dist", "-am", "package");
+        List<String> maven = List.of(MAVEN.split(" "));
         if (!succeeds(sources, log, List.of("tar", "-xf", archive))
                 || !succeeds(sources, log, maven)) {
             throw new IOException("commit " + commit + " cannot be built; see " + log);

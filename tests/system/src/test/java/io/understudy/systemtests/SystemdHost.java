@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * A real systemd as the first process of namespaces of its own (processes, mounts, control groups):
  * it knows the units it is given and none of this host's. Files and network are this host's, or a
- * copy of its files and the network of a lab's host. Closing it ends whatever runs there.
+ * copy of its files and the network of a lab's host. Or one boot of a {@link BootedHost}. Closing
+ * it ends whatever runs there.
  */
 final class SystemdHost implements AutoCloseable {
 
@@ -24,12 +24,23 @@ final class SystemdHost implements AutoCloseable {
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(3);
     private static final Path SYSTEMD = Path.of("/lib/systemd/systemd");
 
+    /** The version 2 hierarchy of control groups, in /proc/self/mounts. */
+    private static final String UNIFIED = "\\S+ \\S+ cgroup2 .*";
+
+    /** systemd-nspawn also uses systemd's version 1 hierarchy, if this host mounts it. */
+    private static final String UNIFIED_OR_SYSTEMD = UNIFIED + "|.* cgroup .*name=systemd.*";
+
+    private static final String NSPAWN =
+            "env SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 systemd-nspawn --boot --quiet --keep-unit"
+                    + " --register=no --console=read-only --resolv-conf=off --link-journal=no"
+                    + " --private-network";
+
     /** Where it would find units that are none of the test's business. */
     private static final List<String> HIDDEN =
             List.of("/run", "/etc/systemd/system", "/lib/systemd/system");
 
     private final Path directory;
-    private final Path group;
+    private final List<Path> groups;
     private final Process shell;
     private final long init;
 
@@ -71,9 +82,9 @@ final class SystemdHost implements AutoCloseable {
             echo %3$s > /etc/hostname
             """;
 
-    private SystemdHost(Path directory, Path group, Process shell, long init) {
+    private SystemdHost(Path directory, List<Path> groups, Process shell, long init) {
         this.directory = directory;
-        this.group = group;
+        this.groups = groups;
         this.shell = shell;
         this.init = init;
     }
@@ -86,7 +97,9 @@ final class SystemdHost implements AutoCloseable {
         if (!Files.isExecutable(SYSTEMD)) {
             return "there is no systemd on this host (Debian: apt install systemd)";
         }
-        return controlGroups().isEmpty() ? "this host has no control groups of version 2" : "";
+        return controlGroups(UNIFIED).isEmpty()
+                ? "this host has no control groups of version 2"
+                : "";
     }
 
     /**
@@ -109,11 +122,6 @@ final class SystemdHost implements AutoCloseable {
 
     private static SystemdHost start(String name, Path directory, Place place, String files)
             throws IOException {
-        Path group =
-                controlGroups()
-                        .orElseThrow()
-                        .resolve("understudy-" + ProcessHandle.current().pid() + "-" + name);
-        Files.createDirectory(group);
         for (String target :
                 List.of("sysinit", "basic", "shutdown", "network-online", "multi-user")) {
             Files.writeString(
@@ -126,30 +134,65 @@ final class SystemdHost implements AutoCloseable {
         script.append("mkdir -p /run/systemd\ncp -a \"$units\"/. /etc/systemd/system\n");
         script.append("rm -r \"$units\"\nexport container=understudy\nexec ").append(SYSTEMD);
         script.append(" --system --unit=basic.target --log-target=console --log-level=info\n");
-        // The first shell enters the group; the second is process 1 of the new namespaces.
+        // This shell is process 1 of the new namespaces, until systemd replaces it.
         String unshare =
                 "unshare --fork --pid --mount --uts --cgroup --mount-proc --kill-child=KILL";
-        String outer =
-                "echo $$ >"
-                        + group
-                        + "/cgroup.procs && exec setpriv --pdeathsig KILL "
-                        + String.join(" ", place.command(List.of(unshare)))
-                        + " /bin/sh -c \"$1\"";
+        List<String> command = new ArrayList<>(place.command(List.of(unshare.split(" "))));
+        command.addAll(List.of("/bin/sh", "-c", script.toString()));
+        return launch(name, directory, UNIFIED, command);
+    }
+
+    /**
+     * Boots a root file system with all its units, in systemd-nspawn.
+     *
+     * @param directory gets the log
+     * @param options of systemd-nspawn, which name files and network
+     */
+    static SystemdHost boot(String name, Path directory, List<String> options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(NSPAWN.split(" ")));
+        command.add("--machine=" + name + "-" + ProcessHandle.current().pid());
+        command.add("--hostname=" + name);
+        command.addAll(options);
+        return launch(name, directory, UNIFIED_OR_SYSTEMD, command);
+    }
+
+    /** Runs a command in control groups of its own, and waits until its systemd answers. */
+    private static SystemdHost launch(
+            String name, Path directory, String hierarchies, List<String> command)
+            throws IOException {
+        List<Path> groups = new ArrayList<>();
+        StringBuilder enter = new StringBuilder("set -e\n");
+        for (Path hierarchy : controlGroups(hierarchies)) {
+            Path group =
+                    hierarchy.resolve("understudy-" + ProcessHandle.current().pid() + "-" + name);
+            groups.add(Files.createDirectory(group));
+            enter.append("echo $$ >").append(group).append("/cgroup.procs\n");
+        }
+        enter.append("exec setpriv --pdeathsig KILL \"$@\"");
+        List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", enter.toString(), "systemd"));
+        words.addAll(command);
+        Path log = directory.resolve("systemd.log");
         Process shell =
-                new ProcessBuilder("/bin/sh", "-c", outer, "systemd", script.toString())
+                new ProcessBuilder(words)
                         .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve("systemd.log").toFile())
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                         .start();
         try {
             long init =
                     Await.value(
                             "systemd of " + name + " runs",
                             LIMIT,
-                            () -> shell.toHandle().children().map(ProcessHandle::pid).findFirst());
-            SystemdHost host = new SystemdHost(directory, group, shell, init);
+                            () -> read(log),
+                            () ->
+                                    shell.children()
+                                            .map(ProcessHandle::pid)
+                                            .filter(pid -> numberInside(pid).equals("1"))
+                                            .findFirst());
+            SystemdHost host = new SystemdHost(directory, groups, shell, init);
             Await.until(
-                    "systemd of " + name + " answers; see " + directory.resolve("systemd.log"),
+                    "systemd of " + name + " answers",
                     LIMIT,
+                    () -> read(log),
                     // Until the root is changed, systemctl ignores the request and succeeds.
                     () ->
                             host.systemctl("show", "--property=Version")
@@ -157,18 +200,25 @@ final class SystemdHost implements AutoCloseable {
                                     .startsWith("Version="));
             return host;
         } catch (RuntimeException | AssertionError e) {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();
-            remove(group);
+            groups.forEach(SystemdHost::remove);
             throw e;
         }
     }
 
-    private static Optional<Path> controlGroups() {
-        try (Stream<String> mounts = Files.lines(Path.of("/proc/self/mounts"))) {
-            return mounts.map(line -> line.split(" "))
-                    .filter(words -> words[2].equals("cgroup2"))
-                    .map(words -> Path.of(words[1]))
-                    .findFirst();
+    /** Returns the mount points of the hierarchies that match. */
+    private static List<Path> controlGroups(String hierarchies) {
+        return read(Path.of("/proc/self/mounts"))
+                .lines()
+                .filter(line -> line.matches(hierarchies))
+                .map(line -> Path.of(line.split(" ")[1]))
+                .toList();
+    }
+
+    private static String read(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -194,7 +244,7 @@ final class SystemdHost implements AutoCloseable {
 
     private Command run(List<String> words, Duration limit) {
         List<String> command = new ArrayList<>(List.of("nsenter", "-t", Long.toString(init)));
-        command.addAll(List.of("-m", "-n", "-u", "-p", "-C"));
+        command.addAll(List.of("-m", "-n", "-u", "-i", "-p", "-C", "-r", "-w"));
         command.addAll(words);
         try {
             // Not among the units: they are copied while the first question is asked.
@@ -247,13 +297,25 @@ final class SystemdHost implements AutoCloseable {
         }
     }
 
-    /** Ends systemd and with it, by the kernel, every process there. */
+    /** Returns whether systemd runs; it ends when its host has shut down. */
+    boolean isRunning() {
+        return shell.isAlive();
+    }
+
+    /** Kills systemd and with it, by the kernel, every process there. Returns at once. */
+    void kill() {
+        shell.children().forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Kills it, and waits until nothing is left. */
     @Override
     public void close() {
-        shell.destroyForcibly();
-        Host.signal("KILL", init);
+        kill();
         Await.until("systemd is gone", LIMIT, () -> !Host.isAlive(init));
-        Await.until("its control groups are empty", LIMIT, () -> remove(group));
+        Await.until("its parent is gone", LIMIT, () -> !isRunning());
+        for (Path group : groups) {
+            Await.until("its control groups are empty", LIMIT, () -> remove(group));
+        }
     }
 
     /** Takes a control group and those in it away; returns whether none is left. */

@@ -211,8 +211,22 @@ public final class Lab implements AutoCloseable {
 
     /** Returns the hardware address of a host on the network that clients see. */
     public String hardwareAddress(String host) {
-        String words = wires.host(host).ip("-brief link show dev " + wires.device(host));
-        return words.strip().split(" +")[2];
+        return wires.hardwareAddress(host);
+    }
+
+    /** Returns the name of a host's device on the network that clients see. */
+    public String device(String host) {
+        return wires.device(host);
+    }
+
+    /**
+     * Gives a node the network of a host that boots: cables plugged in, and nothing configured.
+     *
+     * @return the file of its new network namespace
+     */
+    public Path resetNetwork(String node) {
+        wires.resetNetwork(node);
+        return wires.host(node).file();
     }
 
     /** Makes the client send to a node for the IPv4 address, as if that had announced it last. */

@@ -53,6 +53,11 @@ public record Namespace(String name) implements Place {
         return Long.parseLong(rest.substring(0, rest.indexOf('-')));
     }
 
+    /** Returns the file by which a program enters this namespace. */
+    Path file() {
+        return ALL.resolve(name);
+    }
+
     /** Runs {@code ip} with this namespace's devices. */
     public String ip(String words) {
         return Tool.run("ip -n " + name + " " + words);
@@ -69,7 +74,7 @@ public record Namespace(String name) implements Place {
     public void run(Runnable task) {
         Libc libc = Libc.load();
         int back = libc.open("/proc/thread-self/ns/net", Libc.READ_ONLY_CLOSE_ON_EXEC);
-        int there = libc.open(ALL.resolve(name).toString(), Libc.READ_ONLY_CLOSE_ON_EXEC);
+        int there = libc.open(file().toString(), Libc.READ_ONLY_CLOSE_ON_EXEC);
         try {
             libc.setns(there, Libc.NETWORK);
             task.run();
@@ -109,7 +114,7 @@ public record Namespace(String name) implements Place {
 
     /** Ends all that runs here, and the namespace. */
     void remove() {
-        if (Files.exists(ALL.resolve(name))) {
+        if (Files.exists(file())) {
             killAll();
             Tool.run("ip netns delete " + name);
         }

@@ -43,6 +43,11 @@ public final class Switch {
         namespace.ip("link set " + port + " up");
     }
 
+    /** Removes a cable with the host's device. */
+    void removePort(String port) {
+        namespace.ip("link delete " + port);
+    }
+
     /** As if the cable were drawn: both ends see it. */
     void down(String port) {
         namespace.ip("link set " + port + " down");

@@ -98,6 +98,23 @@ public final class Wires {
         Layout.NODES.forEach(node -> host(node).ip("route add default via " + GATEWAY_ADDRESS));
     }
 
+    /** Replaces a node's network stack by one without addresses, routes and firewall rules. */
+    void resetNetwork(String node) {
+        String hardwareAddress = hardwareAddress(node);
+        ports(node).forEach(network::removePort);
+        hosts.get(node).remove();
+        Namespace host = Namespace.make(node);
+        hosts.put(node, host);
+        network.plug(host, device(node), "net", port(node));
+        network.plug(host, DIRECT, "direct", direct(node));
+        host.ip("link set " + device(node) + " address " + hardwareAddress);
+    }
+
+    /** Returns the MAC address of a host on the network that clients see. */
+    String hardwareAddress(String host) {
+        return host(host).ip("-brief link show dev " + device(host)).strip().split(" +", -1)[2];
+    }
+
     /** Drops IP between the nodes, as a firewall does. ARP still passes. */
     void firewall() {
         network.firewall(port(Layout.ALPHA), port(Layout.BETA));

@@ -1,0 +1,129 @@
+package io.understudy.systemtests;
+
+import static io.understudy.systemtests.Layout.ALPHA;
+import static io.understudy.systemtests.Layout.BETA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.understudy.testsupport.Timing;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Reboots and disk faults on the hosts of the quick start, under write load. */
+@Tag("system")
+@Tag("slow")
+@Order(16)
+class HostMaintenanceIT {
+
+    private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
+    private static final String WRITE =
+            "dd if=/dev/zero of=/var/lib/understudy/probe bs=1M count=32";
+
+    private static BareHosts hosts;
+    private static QuickStart site;
+    private static WriteLoad load;
+
+    private String active = ALPHA;
+    private String standby = BETA;
+
+    @BeforeAll
+    static void install() throws IOException, InterruptedException {
+        BareHosts.obstacle().ifPresent(Assumptions::abort);
+        hosts = BareHosts.bootTwoServers();
+        site = QuickStart.follow(hosts);
+        load = site.startWriting();
+    }
+
+    @AfterAll
+    static void remove() throws IOException {
+        if (load != null) {
+            load.close();
+        }
+        if (hosts != null) {
+            hosts.close();
+        }
+    }
+
+    @BeforeEach
+    void findRoles() {
+        active = site.awaitRedundancy();
+        standby = Layout.other(active);
+    }
+
+    @AfterEach
+    void thePairRecoversByItselfWithEveryRow() throws IOException {
+        site.awaitRedundancy();
+        load.assertNothingLost();
+    }
+
+    @Test
+    void noLoginFailsWhileTheStandbyReboots() throws IOException {
+        RadiusLogins logins = RadiusLogins.start(site.pair());
+
+        reboot(standby);
+
+        assertEquals(active, site.awaitRedundancy());
+        logins.assertAllAccepted("a reboot of the standby", Duration.ofSeconds(1));
+    }
+
+    @Test
+    void serviceResumesAfterTheActiveHostReboots() throws IOException {
+        long began = System.nanoTime();
+
+        reboot(active);
+
+        load.assertNothingLost();
+        Timing.record(
+                "no write during a reboot of the active host",
+                load.outageSince(began),
+                Duration.ofSeconds(1));
+    }
+
+    @Test
+    void writesGoOnAfterTheStandbyDiskWasFull() throws IOException {
+        LoopDisk disk = hosts.server(standby).dataDisk();
+        RadiusLogins logins = RadiusLogins.start(site.pair());
+
+        disk.fill();
+        try {
+            String refused = hosts.at(standby).type(WRITE).output();
+            assertTrue(refused.contains("No space left on device"), refused);
+            Await.pass(Duration.ofSeconds(10));
+        } finally {
+            disk.empty();
+        }
+
+        load.assertNothingLost();
+        logins.assertAllAccepted("a full disk on the standby", Duration.ofSeconds(1));
+    }
+
+    @Test
+    void theStandbyTakesOverWhenAHostWithAHangingDiskIsSwitchedOff() throws IOException {
+        BootedHost host = hosts.server(active);
+
+        host.dataDisk().freeze();
+        hosts.type(active, "(" + WRITE + "; touch /run/written) > /dev/null 2>&1 &");
+        Await.pass(Duration.ofSeconds(2));
+        assertNotEquals(0, hosts.at(active).type("test -e /run/written").status());
+        host.losePower();
+
+        load.assertNothingLost();
+        host.powerOn();
+        assertEquals(standby, site.awaitRedundancy());
+    }
+
+    private static void reboot(String node) throws IOException {
+        String before = hosts.type(node, BOOT_ID);
+        hosts.server(node).reboot();
+        assertNotEquals(before, hosts.type(node, BOOT_ID));
+    }
+}
