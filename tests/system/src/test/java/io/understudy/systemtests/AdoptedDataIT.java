@@ -1,0 +1,116 @@
+package io.understudy.systemtests;
+
+import static io.understudy.systemtests.Layout.ALPHA;
+import static io.understudy.systemtests.Layout.BETA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A site's own PostgreSQL, MariaDB and directory on two servers, each of them being written. */
+@Tag("system")
+@Tag("full")
+@Tag("safety")
+@Order(16)
+class AdoptedDataIT {
+
+    /** The service adds a numbered file to the directory five times a second. */
+    private static final String GROUP =
+            """
+            cat > campus.yaml <<END
+            group: campus
+            nodes: [alpha, beta]
+            instances:
+              - name: site
+                addresses: ["10.77.0.100/24"]
+                databases:
+                  - { name: postgresql, engine: postgresql, adopt: $(ls -d /var/lib/postgresql/*/main) }
+                  - { name: mariadb, engine: mariadb, adopt: /var/lib/mysql }
+                files: [{ path: /srv/site }]
+                services:
+                  - { name: uploads, kind: process, start: [sh, /srv/upload.sh] }
+            END
+            understudy apply -f campus.yaml
+            """;
+
+    private static final String UPLOADS =
+            """
+            mkdir /srv/site
+            cat > /srv/upload.sh <<'END'
+            while sleep 0.2; do
+                name=$(hostname)-$(date +%s%N)
+                head -c 4096 /dev/urandom > /srv/next && mv /srv/next /srv/site/$name.dat
+            done
+            END
+            """;
+
+    private BareHosts hosts;
+
+    @Test
+    void everyAcknowledgedRowAndSyncedFileSurvivesAFailoverAndAFailback() throws Exception {
+        BareHosts.obstacle().ifPresent(Assumptions::abort);
+        try (GuidePair pair = GuidePair.on(BareHosts.makeTwoServers())) {
+            hosts = pair.hosts();
+            adopt(pair);
+            try (WriteLoad postgresql = new WriteLoad(hosts, DebianDatabases::connectToPostgresql);
+                    WriteLoad mariaDb = new WriteLoad(hosts, DebianDatabases::connectToMariaDb)) {
+                assertEquals(ALPHA, pair.awaitRedundancy());
+                List<String> synced = files(ALPHA);
+                hosts.type(ALPHA, "understudy files sync site");
+
+                hosts.lab().unplug(ALPHA);
+                hosts.type(
+                        ALPHA,
+                        "systemctl kill --signal=KILL understudy-node; systemctl stop understudy-node");
+
+                postgresql.assertNothingLost();
+                mariaDb.assertNothingLost();
+                assertHasFiles(BETA, synced);
+
+                hosts.lab().plug(ALPHA);
+                hosts.type(ALPHA, "systemctl start understudy-node");
+                assertEquals(BETA, pair.awaitRedundancy());
+                List<String> written = files(BETA);
+                assertTrue(written.stream().anyMatch(file -> file.contains("beta-")));
+
+                hosts.type(BETA, "understudy failback site --wait 90s");
+
+                postgresql.assertNothingLost();
+                mariaDb.assertNothingLost();
+                assertHasFiles(ALPHA, written);
+            }
+        }
+    }
+
+    private void adopt(GuidePair pair) throws IOException, InterruptedException {
+        for (String node : Layout.NODES) {
+            hosts.download(node, BuiltPackages.debs());
+            hosts.type(node, "apt install -y /tmp/understudy_*.deb\n" + UPLOADS);
+        }
+        pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
+        pair.typeSetup(BETA, "understudy join CODE");
+        pair.awaitSetup();
+        DebianDatabases.startPostgresql(hosts);
+        DebianDatabases.startMariaDb(hosts);
+        hosts.type(ALPHA, GROUP);
+        pair.awaitReady("site");
+    }
+
+    /** Returns checksum and name of each file. */
+    private List<String> files(String node) {
+        return hosts.type(node, "sha256sum /srv/site/*.dat").lines().toList();
+    }
+
+    private void assertHasFiles(String node, List<String> expected) {
+        List<String> present = files(node);
+        assertEquals(
+                List.of(),
+                expected.stream().filter(file -> !present.contains(file)).toList(),
+                "files are missing or differ on " + node);
+    }
+}

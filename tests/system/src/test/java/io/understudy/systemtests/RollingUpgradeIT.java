@@ -1,0 +1,74 @@
+package io.understudy.systemtests;
+
+import static io.understudy.systemtests.Layout.ALPHA;
+import static io.understudy.systemtests.Layout.BETA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * The quick start's pair of the last release is upgraded by the manual, under logins and writes.
+ */
+@Tag("system")
+@Tag("full")
+@Tag("safety")
+@Order(16)
+class RollingUpgradeIT {
+
+    private static final String RELEASE = "f481223b";
+    private static final String BUILD = "cat /usr/lib/understudy/BUILD";
+
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void noLoginFailsAndNoRowIsLost() throws Exception {
+        BareHosts.obstacle().ifPresent(Assumptions::abort);
+        BuiltDistribution released =
+                ReleasedBuild.find(RELEASE, BuiltDistribution.find().jdk())
+                        .orElseGet(() -> Assumptions.abort("needs " + RELEASE + " in the history"));
+        List<Path> releasedPackages = BuiltPackages.debsOf(released, RELEASE);
+        List<Path> packages = BuiltPackages.debs();
+        try (BareHosts hosts = BareHosts.bootTwoServers()) {
+            QuickStart site = QuickStart.follow(hosts, released.checkout(), releasedPackages);
+            String oldBuild = hosts.type(ALPHA, BUILD);
+            Layout.NODES.forEach(node -> hosts.download(node, packages));
+            try (WriteLoad load = site.startWriting()) {
+                RadiusLogins logins = RadiusLogins.start(site.pair());
+
+                site.pair()
+                        .follow(
+                                "day-by-day.md",
+                                "Upgrade",
+                                (host, lines) -> {
+                                    if (Layout.NODES.contains(host)) {
+                                        site.awaitRedundancy();
+                                        hosts.type(host, lines);
+                                    }
+                                });
+
+                assertEquals(BETA, site.awaitRedundancy());
+                load.assertNothingLost();
+                hosts.type(ALPHA, "understudy failback radius --wait 60s");
+                load.assertNothingLost();
+                logins.assertAllAccepted("an upgrade from " + RELEASE, Duration.ofSeconds(3));
+            }
+            for (String node : Layout.NODES) {
+                String newBuild = hosts.type(node, BUILD);
+                String processes = hosts.type(node, "ps -eww -o args");
+                assertNotEquals(oldBuild, newBuild);
+                assertTrue(processes.contains(newBuild), processes);
+                assertFalse(processes.contains(oldBuild), processes);
+            }
+        }
+    }
+}
