@@ -59,6 +59,7 @@ class AdoptedDataIT {
             adopt(pair);
             try (WriteLoad postgresql = new WriteLoad(hosts, DebianDatabases::connectToPostgresql);
                     WriteLoad mariaDb = new WriteLoad(hosts, DebianDatabases::connectToMariaDb)) {
+                flushPrivilegesOnTheStandby(pair);
                 assertEquals(ALPHA, pair.awaitRedundancy());
                 List<String> synced = files(ALPHA);
                 hosts.type(ALPHA, "understudy files sync site");
@@ -99,6 +100,13 @@ class AdoptedDataIT {
         DebianDatabases.startMariaDb(hosts);
         hosts.type(ALPHA, GROUP);
         pair.awaitReady("site");
+    }
+
+    /** The standby logs the statement, so it has to be rebuilt before it can take over. */
+    private void flushPrivilegesOnTheStandby(GuidePair pair) {
+        hosts.type(BETA, "mariadb -e 'FLUSH PRIVILEGES'");
+        // The first copy has set aside the data that beta had before.
+        pair.awaitOutput(BETA, "ls -d /var/lib/mysql.aside-* | wc -l", "^2$");
     }
 
     /** Returns checksum and name of each file. */

@@ -34,6 +34,9 @@ record DataFiles(CopyDirectory directory) {
     /** Exists from then until the copy is known to follow. */
     private static final String FORMER_PRIMARY = "understudy.former-primary";
 
+    /** Exists while a replica holds a transaction that did not come from its primary. */
+    private static final String DIVERGED = "understudy.diverged";
+
     private static final int SAVED_BINLOGS = 3;
 
     private Path file(String name) {
@@ -66,6 +69,15 @@ record DataFiles(CopyDirectory directory) {
 
     void becomesPrimary(Epoch epoch) throws IOException {
         write(directory.data(), PRIMARY, epoch.value() + "\n");
+        Files.deleteIfExists(file(DIVERGED));
+    }
+
+    void markDiverged() throws IOException {
+        write(directory.data(), DIVERGED, "");
+    }
+
+    boolean hasDiverged() {
+        return Files.exists(file(DIVERGED));
     }
 
     /** Must be on disk before the copy acknowledges anything: from now on its relay log counts. */
@@ -154,6 +166,7 @@ record DataFiles(CopyDirectory directory) {
                 String name = file.getFileName().toString();
                 if (name.startsWith("understudy-")
                         || name.equals(PRIMARY)
+                        || name.equals(DIVERGED)
                         || name.equals(FORMER_PRIMARY)) {
                     Files.delete(file);
                 }

@@ -164,7 +164,7 @@ final class FollowCommand {
             }
             connect(upstream, limit);
         } catch (Replica.ApplyException e) {
-            return Optional.of(new Obstacle(e.getMessage(), true, true));
+            return Optional.of(new Obstacle(e.getMessage(), true, !files.hasDiverged()));
         }
         return awaitStream(primary, limit);
     }

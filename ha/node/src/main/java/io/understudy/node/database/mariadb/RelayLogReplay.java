@@ -41,8 +41,9 @@ final class RelayLogReplay {
 
     /** Starts the applier if it has anything to do, and returns the position that it must reach. */
     static Optional<GtidPosition> begin(Connections own, List<Path> logs) throws SQLException {
+        // Not gtid_current_pos, which also counts what the replica has logged itself.
         RelayLogReplay replay =
-                new RelayLogReplay(own, GtidPosition.parse(own.value("SELECT @@gtid_current_pos")));
+                new RelayLogReplay(own, GtidPosition.parse(own.value("SELECT @@gtid_slave_pos")));
         // The host is never contacted. Naming a relay log keeps the files from being purged.
         own.execute(
                 "CHANGE MASTER TO master_host = 'replay.invalid', master_use_gtid = no, "

@@ -23,7 +23,7 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
     private static final long POLL_MILLIS = 5;
     private static final Duration STOP_LIMIT = Duration.ofSeconds(70);
 
-    /** The server cannot apply a transaction that it has received. */
+    /** The server cannot apply the primary's transactions, and needs a rebuild. */
     static final class ApplyException extends DatabaseException {
         private static final long serialVersionUID = 1;
 
@@ -46,13 +46,7 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
         try {
             initialise();
             if (!relayLogs.isEmpty()) {
-                String mode = own.value("SELECT @@slave_parallel_mode");
-                Optional<GtidPosition> target = RelayLogReplay.begin(own, relayLogs);
-                if (target.isPresent()) {
-                    awaitApplied(target.get(), limit, cancellation);
-                }
-                forgetPrimary();
-                own.execute("SET GLOBAL slave_parallel_mode = " + Connections.literal(mode));
+                replay(relayLogs, limit, cancellation);
             }
             done = true;
         } finally {
@@ -61,6 +55,35 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
                 server.kill();
             }
         }
+    }
+
+    private void replay(List<Path> logs, Duration limit, MariaDbServer.Cancellation cancellation)
+            throws DatabaseException, IOException, SQLException, InterruptedException {
+        String mode = own.value("SELECT @@slave_parallel_mode");
+        if (hasDiverged()) {
+            // Its own transactions have taken the sequence numbers of acknowledged ones.
+            own.execute("SET GLOBAL gtid_strict_mode = OFF");
+        }
+        Optional<GtidPosition> target = RelayLogReplay.begin(own, logs);
+        if (target.isPresent()) {
+            awaitApplied(target.get(), limit, cancellation);
+        }
+        forgetPrimary();
+        own.execute(
+                "SET GLOBAL slave_parallel_mode = " + Connections.literal(mode),
+                "SET GLOBAL gtid_strict_mode = ON");
+    }
+
+    /**
+     * Returns whether a replica, with its threads stopped, has ever logged a transaction itself.
+     * That is recorded on disk, because its position stops showing it once it applies another one.
+     */
+    private boolean hasDiverged() throws IOException, SQLException {
+        DataFiles files = new DataFiles(host.directory());
+        if (files.primaryEpoch().isEmpty() && hasOwnTransaction(Connections.USUAL_LIMIT)) {
+            files.markDiverged();
+        }
+        return files.hasDiverged();
     }
 
     private void initialise() throws IOException, SQLException {
@@ -114,9 +137,17 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
         }
         GtidPosition received = GtidPosition.parse(status.get().received());
         if (status.get().isApplying()) {
-            awaitApplied(received, limit, cancellation);
+            try {
+                awaitApplied(received, limit, cancellation);
+            } catch (ApplyException e) {
+                // A replay gets past a transaction that the replica has logged itself.
+                if (!hasOwnTransaction(Connections.USUAL_LIMIT)) {
+                    throw e;
+                }
+            }
             own.execute(STOP_LIMIT, "STOP SLAVE SQL_THREAD");
-        } else if (!applied().covers(received)) {
+        }
+        if (!applied().covers(received)) {
             // Starting the applier now would discard the relay log.
             server.shutDown(limit);
             start(kind, false, limit, cancellation);
@@ -172,13 +203,23 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
                 "SET GLOBAL rpl_semi_sync_slave_enabled = OFF");
     }
 
-    /** Begins to replicate from the server's present position; only after {@link #drain}. */
-    void connect(String primary) throws IOException, SQLException {
+    /**
+     * Begins to replicate from the server's present position; only after {@link #drain}.
+     *
+     * @throws ApplyException if the replica has logged a transaction itself
+     */
+    void connect(String primary) throws ApplyException, IOException, SQLException {
         forgetPrimary();
-        new DataFiles(host.directory()).becomesReplica();
+        if (hasDiverged()) {
+            throw new ApplyException(Phrase.of("heard.mariadb-own-write", place).toString());
+        }
+        DataFiles files = new DataFiles(host.directory());
+        if (files.primaryEpoch().isPresent()) {
+            own.execute("SET GLOBAL gtid_slave_pos = @@gtid_current_pos");
+        }
+        files.becomesReplica();
         try {
             own.execute(
-                    "SET GLOBAL gtid_slave_pos = @@gtid_current_pos",
                     "SET GLOBAL rpl_semi_sync_slave_enabled = ON",
                     """
                     CHANGE MASTER TO master_host = %s, master_port = %d, master_user = '%s',

@@ -21,8 +21,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the distribution's MariaDB, or the prefix that the property below names. */
 @Tag("full")
@@ -125,6 +128,66 @@ class MariaDbTest extends AdoptionContract {
 
         assertTrue(beta.follow(1, 0).aside().isPresent());
         alpha.makeSynchronous(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSH PRIVILEGES", "ANALYZE TABLE items; OPTIMIZE TABLE items"})
+    void aStandbyThatLoggedAStatementItselfGetsEveryRow(String statement) throws Exception {
+        pair.pair();
+        try (Writers writers = new Writers(pair)) {
+            writers.awaitProgress();
+            beta.site().admin(statement);
+            Wait.until(
+                    "the loss is noticed", LIMIT, () -> !alpha.engine.observe().standbyAttached());
+            alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
+
+            beta.follow(1, 0);
+            alpha.makeSynchronous(1);
+            writers.awaitProgress();
+            alpha.kill();
+            beta.promote(2);
+
+            assertEquals(Set.of(), writers.missingOn(beta));
+        }
+    }
+
+    @Test
+    void maintenanceThatIsNotLoggedCausesNoRebuild() throws Exception {
+        pair.pair();
+        beta.site()
+                .admin(
+                        "FLUSH LOCAL PRIVILEGES; ANALYZE LOCAL TABLE items; OPTIMIZE LOCAL TABLE items");
+        alpha.sql("INSERT INTO items VALUES (1)");
+
+        assertFalse(beta.follow(1, 0).seeded());
+        assertEquals(Optional.empty(), beta.engine.observe().problem());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStandbyThatLoggedAStatementItselfIsPromotedWithEveryRow(boolean restarts)
+            throws Exception {
+        pair.pair();
+        try (Writers writers = new Writers(pair)) {
+            writers.awaitProgress();
+            beta.site().admin("FLUSH PRIVILEGES");
+            writers.awaitProgress();
+            alpha.kill();
+            if (restarts) {
+                beta.kill();
+                beta.restartNode();
+            }
+
+            beta.promote(2);
+
+            assertEquals(Set.of(), writers.missingOn(beta));
+            alpha.restartNode();
+            alpha.follow(2, 0);
+            beta.makeSynchronous(2);
+            writers.awaitProgress();
+        }
+        String all = "SELECT id FROM items ORDER BY id";
+        Wait.until("equal copies", LIMIT, () -> alpha.sql(all).equals(beta.sql(all)));
     }
 
     @Test
