@@ -165,7 +165,7 @@ interface AccountScenarios {
             String notification = gateway.awaitNotification();
             assertTrue(notification.contains("node='token-1'"), notification);
             assertFalse(notification.contains("confidential"), notification);
-            bob.send("chat", "eve@127.0.33.10", "x", "<body>abroad</body>");
+            bob.send("chat", "eve@" + PresenceBench.NETWORK + ".10", "x", "<body>abroad</body>");
             bob.sees("<forbidden");
         }
     }

@@ -14,7 +14,7 @@ import java.util.List;
 final class ChatPair implements AutoCloseable {
 
     static final String DOMAIN = ChatSite.DOMAIN;
-    static final String PUSH_GATEWAY = "127.0.33.9";
+    static final String PUSH_GATEWAY = PresenceBench.NETWORK + ".9";
 
     private static final long REPORT_AGE_MILLIS = 1100;
 

@@ -50,10 +50,25 @@ public final class PresenceBench implements AutoCloseable {
     public static final String A = "chat-a";
     public static final String B = "chat-b";
 
+    /** Each JVM has a loopback network of its own, because ejabberd's port 5269 is fixed. */
+    static final String NETWORK =
+            "127.%d.%d"
+                    .formatted(
+                            128 + ProcessHandle.current().pid() / 256 % 127,
+                            ProcessHandle.current().pid() % 256);
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Map<String, String> ADDRESSES =
-            Map.of(ALPHA, "127.0.33.1", BETA, "127.0.33.2", A, "127.0.33.101", B, "127.0.33.102");
+            Map.of(
+                    ALPHA,
+                    NETWORK + ".1",
+                    BETA,
+                    NETWORK + ".2",
+                    A,
+                    NETWORK + ".101",
+                    B,
+                    NETWORK + ".102");
 
     public final ChatSite site;
     public final int port;
