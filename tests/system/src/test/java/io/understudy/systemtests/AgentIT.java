@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  * the instance's database.
  */
 @Tag("system")
-@Order(14)
+@Order(15)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("full")
 @Tag("slow")

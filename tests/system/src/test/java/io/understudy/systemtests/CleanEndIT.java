@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("system")
 @Tag("both-tiers")
-@Order(13)
+@Order(14)
 @ExtendWith(ClusterExtension.class)
 class CleanEndIT {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The app server runs, and its application does not: nobody but the launcher would notice. */
 @Tag("system")
-@Order(14)
+@Order(15)
 @Tag("full")
 class DeadStartIT {
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a newcomer starts first, as a whole: it shows what it says, ends well, leaves nothing. */
 @Tag("system")
-@Order(14)
+@Order(15)
 @Tag("full")
 class DemoIT {
 

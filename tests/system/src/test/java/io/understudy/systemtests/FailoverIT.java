@@ -41,9 +41,23 @@ class FailoverIT {
         assertEquals(Layout.ALPHA, cluster.active());
     }
 
+    /** It is first, because the members build their class archives while it waits. */
+    @Test
+    @Order(1)
+    void hungThenGoingOnItNeverServes(Cluster cluster) {
+        Outages.hold(Fault.HANG_ACTIVE, cluster);
+        ClusterView.Instance after = cluster.instance(Layout.BETA).orElseThrow();
+        cluster.awaitWhole(Layout.BETA);
+        // The holder has had the votes all along: the tenure is the same.
+        ClusterView.Instance later = cluster.instance(Layout.BETA).orElseThrow();
+        assertEquals(Layout.BETA, later.holder());
+        assertEquals(after.epoch(), later.epoch());
+        cluster.bringHome();
+    }
+
     /** Every later start of a member takes a third less processor time for them. */
     @Test
-    @Order(0)
+    @Order(2)
     void runningMembersMakeTheClassArchivesOfTheirNextStart(Cluster cluster) {
         Path cache = cluster.distribution().home().resolve("cache");
         for (String kind : List.of("command", "witness", "server")) {
@@ -54,9 +68,16 @@ class FailoverIT {
         }
     }
 
+    @Test
+    @Order(3)
+    void killedWithItsDatabase(Cluster cluster) {
+        Outages.hold(Fault.KILL_ACTIVE, cluster);
+        cluster.bringHome();
+    }
+
     /** Later tests look at what comes to it. */
     @Test
-    @Order(2)
+    @Order(4)
     @Tag("full")
     void aManagerIsReachedFromEachNodeAndReadsWhatRestTells(Cluster cluster) throws Exception {
         manager = new SnmpManager(cluster.layout());
@@ -70,14 +91,7 @@ class FailoverIT {
     }
 
     @Test
-    @Order(1)
-    void killedWithItsDatabase(Cluster cluster) {
-        Outages.hold(Fault.KILL_ACTIVE, cluster);
-        cluster.bringHome();
-    }
-
-    @Test
-    @Order(3)
+    @Order(5)
     @Tag("full")
     void killedAloneTheGuardEndsItsDatabase(Cluster cluster) throws Exception {
         Outages.hold(Fault.KILL_ACTIVE_SERVER, cluster);
@@ -89,7 +103,7 @@ class FailoverIT {
 
     /** As {@code LabIT} does on hosts of their own. */
     @Test
-    @Order(4)
+    @Order(6)
     @Tag("slow")
     void killedWithItsGuard(Cluster cluster) {
         Outages.hold(Fault.KILL_ACTIVE_NODE, cluster);
@@ -97,19 +111,7 @@ class FailoverIT {
     }
 
     @Test
-    @Order(5)
-    void hungThenGoingOnItNeverServes(Cluster cluster) {
-        Outages.hold(Fault.HANG_ACTIVE, cluster);
-        ClusterView.Instance after = cluster.instance(Layout.BETA).orElseThrow();
-        cluster.awaitWhole(Layout.BETA);
-        // The holder has had the votes all along: the tenure is the same.
-        ClusterView.Instance later = cluster.instance(Layout.BETA).orElseThrow();
-        assertEquals(Layout.BETA, later.holder());
-        assertEquals(after.epoch(), later.epoch());
-    }
-
-    @Test
-    @Order(6)
+    @Order(7)
     @Tag("full")
     void theOtherServesThoughTheWitnessRestartsDuringTheFailover(Cluster cluster) {
         cluster.bringHome();
@@ -122,7 +124,7 @@ class FailoverIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void fallbackBringsItHome(Cluster cluster) {
         if (cluster.active().equals(Layout.ALPHA)) {
             cluster.act("switchover");
@@ -133,7 +135,7 @@ class FailoverIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void bothNodesTellWhatTheLastMoveTook(Cluster cluster) {
         for (String node : List.of(Layout.ALPHA, Layout.BETA)) {
             MoveView move =

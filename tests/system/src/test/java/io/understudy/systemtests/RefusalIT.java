@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What is wrong is refused, by name, before anything is started or changed. */
 @Tag("system")
-@Order(14)
+@Order(12)
 @Tag("full")
 class RefusalIT {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clusters of other shapes than one pair: two to one, and balanced. */
 @Tag("system")
-@Order(14)
+@Order(15)
 @Tag("full")
 @Tag("slow")
 class ShapesIT {

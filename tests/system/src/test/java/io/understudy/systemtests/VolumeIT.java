@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  * with the databases. On a cluster of its own, as its disks are mounted before it starts.
  */
 @Tag("system")
-@Order(14)
+@Order(15)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("full")
 @Tag("slow")

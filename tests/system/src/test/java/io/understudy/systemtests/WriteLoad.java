@@ -46,7 +46,7 @@ final class WriteLoad implements AutoCloseable {
 
     /** Fails unless writes go on and the database has every acknowledged row. */
     void assertNothingLost() throws IOException {
-        awaitWrites();
+        Await.withoutRetry(this::awaitWrites);
         assertNothingLostBefore(System.nanoTime());
     }
 
