@@ -97,8 +97,9 @@
     <spotless.version>2.46.1</spotless.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <!-- Tests are short, and those of the system share two cores with the clusters that they
-         measure: the optimising compiler takes more than it gives. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+         measure: the optimising compiler takes more than it gives. Huge pages and fewer full
+         collections save a sixth of their CPU time. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
   </properties>
 
   <dependencyManagement>
@@ -540,13 +541,18 @@
   </repositories>
 
   <profiles>
-    <!-- Each JDK has warnings of its own, and Error Prone knows none that is newer than itself: the
-         code is held to those of the oldest, so that a user's build works with every later one. -->
+    <!-- Error Prone knows no JDK that is newer than itself, and a user's build must work there too.
+         The compiler's warnings are those of JDK 17, so that the result is the same on each JDK. -->
     <profile>
       <id>lint</id>
       <activation>
-        <jdk>17</jdk>
+        <jdk>[17,26)</jdk>
       </activation>
+      <properties>
+        <errorprone>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:BanJNDI:OFF -Xep:UnusedVariable:WARN -Xep:UnusedMethod:WARN -Xep:DefaultCharset:WARN -Xep:StringCaseLocaleUsage:WARN -Xep:StreamResourceLeak:WARN -Xep:InvalidLink:WARN</errorprone>
+        <!-- bin/verify narrows this to the test sources in lint/unchecked.txt. -->
+        <understudy.unchecked-tests>.*</understudy.unchecked-tests>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -554,26 +560,34 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
+                  <arg>-Xlint:auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,synchronization,text-blocks,try,unchecked,varargs</arg>
                   <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
                 </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
               </configuration>
               <executions>
                 <execution>
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>-XDcompilePolicy=simple</arg>
-                      <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:BanJNDI:OFF -Xep:UnusedVariable:WARN -Xep:UnusedMethod:WARN -Xep:DefaultCharset:WARN -Xep:StringCaseLocaleUsage:WARN -Xep:StreamResourceLeak:WARN -Xep:InvalidLink:WARN</arg>
+                      <arg>${errorprone}</arg>
                     </compilerArgs>
-                    <annotationProcessorPaths>
-                      <path>
-                        <groupId>com.google.errorprone</groupId>
-                        <artifactId>error_prone_core</artifactId>
-                        <version>${errorprone.version}</version>
-                      </path>
-                    </annotationProcessorPaths>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${errorprone} -XepExcludedPaths:${understudy.unchecked-tests}</arg>
+                    </compilerArgs>
                   </configuration>
                 </execution>
               </executions>

@@ -13,8 +13,8 @@
   <description>How the members of a cluster speak: votes on leases, ledger, heartbeat, peer protocol, witness. Plain Java, no Jakarta EE.</description>
 
   <properties>
-    <!-- Most tests here wait for one another's members: two at a time take half as long. -->
-    <forkCount>2</forkCount>
+    <!-- Most tests here wait for one another's members: three run at a time. -->
+    <forkCount>3</forkCount>
   </properties>
 
   <dependencies>

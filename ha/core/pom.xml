@@ -12,11 +12,6 @@
   <name>Understudy core</name>
   <description>What to decide. Plain Java 17: no Jakarta EE, no Hazelcast, no thread, no clock, no file, no socket.</description>
 
-  <properties>
-    <!-- The simulator runs the same code for minutes: it gains from every optimisation. -->
-    <argLine/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>

@@ -13,8 +13,8 @@
   <description>What a node does: recovery, services, databases, configuration, operators' requests, status, history. Plain Java.</description>
 
   <properties>
-    <!-- Most tests here wait for servers: two at a time take half as long. -->
-    <forkCount>2</forkCount>
+    <!-- Most tests here wait for servers: three run at a time. -->
+    <forkCount>3</forkCount>
   </properties>
 
   <dependencies>

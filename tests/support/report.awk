@@ -12,7 +12,7 @@ FNR == 1 {
 $1 == "step" {
     steps = steps sprintf("  %-12s %-7s %5d s\n", $2, $3 == "passed" ? "done" : "FAILED", $4)
     # When a build has failed, nobody knows which tests did not run.
-    if ($3 != "passed") repeat["step " (step == "tests" || step == "slow" ? "everything" : step)]
+    if ($3 != "passed") repeat["step " (step ~ /^(tests|slow|safety|shard)$/ ? "everything" : step)]
     if (step != "format" && step != "lint") expected[step]
 }
 

@@ -9,7 +9,7 @@
       <property name="clusterEnabled">false</property>
       <property name="outputToConsole">false</property>
       <property name="startupTimeoutInSeconds">120</property>
-      <property name="cmdOptions">-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx384m</property>
+      <property name="cmdOptions">-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -Xmx384m</property>
       <property name="extraMicroOptions">--disablephonehome</property>
     </configuration>
   </container>

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two Hazelcast members that are connected through the nodes' TLS. */
 @Tag("servers")
+@Tag("full")
 class DataGridTest {
 
     /** Kept, because a logger that nobody references loses its level. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verdict of {@code bin/verify}, with a stand-in for Maven that plays back test results. */
@@ -40,12 +41,93 @@ class VerifyScriptTest {
     @BeforeEach
     void copyScripts() throws IOException {
         for (String file :
-                List.of("bin/verify", "tests/support/report.awk", "tests/support/areas.txt")) {
+                List.of(
+                        "bin/verify",
+                        "bin/understudy",
+                        "lint/unchecked.txt",
+                        "tests/support/report.awk",
+                        "tests/support/shards",
+                        "tests/support/areas.txt")) {
             Files.createDirectories(root.resolve(file).getParent());
             Files.copy(
                     Path.of("../..", file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
-        assertTrue(Files.writeString(root.resolve("bin/mvn"), MAVEN).toFile().setExecutable(true));
+        script("mvn", MAVEN);
+        script("id", "echo 0");
+        script("install-test-tools", "true");
+        script("lint", "touch linted");
+        for (String file : List.of("ejb/%s/OneTest", "ha/core/%s/TwoTest", "ha/core/%s/ZeroTest")) {
+            Path source = root.resolve(file.formatted("src/test/java/a") + ".java");
+            Files.createDirectories(source.getParent());
+            Files.writeString(source, "package a;\n");
+        }
+        Files.writeString(
+                durations(), "# seconds\na.OneTest 1500\na.TwoTest 800\na.ZeroTest 700\n");
+    }
+
+    private void script(String name, String text) throws IOException {
+        assertTrue(
+                Files.writeString(root.resolve("bin/" + name), text).toFile().setExecutable(true));
+    }
+
+    private Path durations() {
+        return root.resolve("tests/support/durations.txt");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aaaaaaa0, 1/2, a.OneTest", "aaaaaab0, 2/2, 'a.TwoTest,a.ZeroTest'"})
+    void ciRunsTheSafetySetLintAndTheShardOfItsCommit(String commit, String shard, String classes)
+            throws Exception {
+        script("git", "echo " + commit);
+        for (int run = 1; run <= 3; run++) {
+            results(run, "passed a.OneTest");
+        }
+
+        assertEquals(0, verify("--ci"), output);
+
+        assertTrue(output.contains("bin/verify --shard " + shard), output);
+        assertTrue(Files.exists(root.resolve("linted")));
+        assertTrue(calls().get(0).contains("-Dgroups=safety -DexcludedGroups= "), output);
+        assertFalse(calls().get(0).contains("-Dtest="), output);
+        assertTrue(calls().get(1).contains("-Dtest=" + classes + " "), output);
+
+        assertEquals(0, verify("--shard", shard), output);
+        assertEquals(calls().get(1).replace("verify/ci/", "verify/shard/"), calls().get(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"failed, passed", "passed, failed"})
+    void aFailureInTheSafetySetOrInTheShardFailsCi(String safety, String shard) throws Exception {
+        script("git", "echo 0000000");
+        results(1, safety + " a.SafetyIT");
+        results(2, shard + " a.OneTest");
+        results(3, "passed a.OneTest");
+
+        assertEquals(1, verify("--ci"), output);
+        assertEquals(0, verify("--failed"), output);
+
+        assertEquals(3, calls().size());
+        assertEquals(safety.equals("failed"), calls().get(2).contains("-Dgroups=safety"));
+    }
+
+    @Test
+    void recordReplacesTheDurationsOfTheShardOnly() throws Exception {
+        Files.writeString(root.resolve("run-1"), "passed\ta.OneTest\nclass\ta.OneTest\t41500\n");
+
+        assertEquals(0, verify("--shard", "1/2", "--record"), output);
+
+        assertEquals(
+                "# seconds\na.OneTest 42\na.TwoTest 800\na.ZeroTest 700\n",
+                Files.readString(durations()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "2", "0/2", "3/2", "1/2/3", "one/2", "1/99"})
+    void aShardThatDoesNotExistIsRefused(String shard) throws Exception {
+        assertEquals(2, verify("--shard", shard), output);
+
+        assertTrue(output.contains("shard"), output);
+        assertFalse(Files.exists(root.resolve("calls")));
     }
 
     @Test

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(4)
 @ExtendWith(ClusterExtension.class)
+@Tag("full")
 class ColdCopyIT {
 
     private static final String ALPHA = Layout.ALPHA;
@@ -101,7 +102,6 @@ class ColdCopyIT {
     }
 
     @Test
-    @Tag("full")
     void killingEitherNodeDuringTheLastCopyIsNoWorseThanAFailover(Cluster shared) throws Exception {
         begin(shared, "journal", "manual");
         assertEquals("DONE", end(move("switchover")).state());

@@ -331,6 +331,7 @@ class LicencesIT {
     @Test
     @Order(2)
     @Tag("slow")
+    @Tag("campaign")
     void aThousandProductsAndTheirReportsAreThereOnceAfterTenFailovers() throws Exception {
         long seed = Long.getLong("understudy.seed", System.nanoTime());
         System.out.println("licences: seed " + seed);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Benchmark: a large import, its export and undo beside 20 page users, at the default timers. */
 @Tag("system")
 @Tag("slow")
+@Tag("campaign")
 @Order(12)
 @ExtendWith(ClusterExtension.class)
 class ManagementLoadIT {

@@ -529,6 +529,7 @@ class PresenceIT {
     @ValueSource(strings = {"single", "dual"})
     @Order(4)
     @Tag("slow")
+    @Tag("campaign")
     void fifteenThousandUsersAreServedAgainAfterAKillAndGoHomeInWaves(String mode)
             throws Exception {
         int users = Integer.getInteger("understudy.users", 15_000);

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The REST routes of RADIUS, devices, licences and presence answer and audit as recorded. */
 @Tag("servers")
+@Tag("full")
+@Tag("safety")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceContractIT {
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replicates a large tree between two processes with 32 MB of heap, and times it beside rsync. */
 @Tag("slow")
+@Tag("campaign")
 class FileBenchmarkTest {
 
     private static final int FILES = 100_000;

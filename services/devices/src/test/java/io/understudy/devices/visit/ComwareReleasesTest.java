@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Comware 5 and 9 from recognition to undo, on a switch whose administrators log in by RADIUS. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("full")
 class ComwareReleasesTest {
 
     private static final DeviceIntent BOTH = ShellPushTest.both();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Injects a fault at each command of a push and of an undo, for each kind. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("full")
 class DeviceKindFaultsTest {
 
     /** Commands that only set up the terminal. */

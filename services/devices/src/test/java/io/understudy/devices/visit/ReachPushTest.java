@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A push is done only if logins and traps reach both servers, and says beforehand what it risks.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("full")
 class ReachPushTest {
 
     private static final DeviceIntent BOTH = ShellPushTest.both();

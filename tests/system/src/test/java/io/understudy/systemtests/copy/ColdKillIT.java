@@ -57,6 +57,7 @@ class ColdKillIT {
 
     @Test
     @Tag("slow")
+    @Tag("campaign")
     @Timeout(value = 90, unit = TimeUnit.MINUTES)
     void twentyKillsWithPostgres() throws Exception {
         strike(EnginePair.Kind.POSTGRESQL, 20);
@@ -64,6 +65,7 @@ class ColdKillIT {
 
     @Test
     @Tag("slow")
+    @Tag("campaign")
     @Timeout(value = 90, unit = TimeUnit.MINUTES)
     void twentyKillsWithMaria() throws Exception {
         strike(EnginePair.Kind.MARIADB, 20);

@@ -8,9 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Two servers with the default arbiter. {@link PairFaultsIT} has all faults and arbiters. */
+/** Two servers with the default arbiter. {@link PairFaults} has all faults and arbiters. */
 @Tag("system")
-@Tag("slow")
+@Tag("full")
+@Tag("safety")
 @Order(19)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GatewayPairIT {

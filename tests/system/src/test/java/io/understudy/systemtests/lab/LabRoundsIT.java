@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("campaign")
 @Order(21)
 @ExtendWith(LabExtension.class)
 class LabRoundsIT {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("campaign")
 @Order(22)
 class PeerLabIT {
 

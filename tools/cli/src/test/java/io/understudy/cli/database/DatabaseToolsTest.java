@@ -37,6 +37,7 @@ import picocli.CommandLine;
 
 /** {@code db shell} and {@code db dump} on a real PostgreSQL, with and without its clients. */
 @Tag("servers")
+@Tag("full")
 class DatabaseToolsTest {
 
     private static final AtomicInteger DATABASES = new AtomicInteger();
@@ -247,7 +248,6 @@ class DatabaseToolsTest {
     }
 
     @Test
-    @Tag("full")
     void pgDumpFindsNoDifferenceAfterPsqlRestoresTheBuiltInDump() throws Exception {
         loadSample();
         for (String schema :
@@ -266,7 +266,6 @@ class DatabaseToolsTest {
     }
 
     @Test
-    @Tag("full")
     void theHostsPgDumpWritesArchivesAndScriptsThatRestore() throws Exception {
         loadSample();
         succeed("db", "shell", source, "-c", "CREATE TABLE parted (a int) PARTITION BY LIST (a)");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("servers")
 @Tag("slow")
+@Tag("campaign")
 class CommitBenchmarkTest {
 
     private static final int CLIENTS = 8;

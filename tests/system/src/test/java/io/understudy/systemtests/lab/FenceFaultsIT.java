@@ -1,0 +1,12 @@
+package io.understudy.systemtests.lab;
+
+import org.junit.jupiter.api.Order;
+
+/** The faults of two servers with a fence agent. */
+@Order(19)
+class FenceFaultsIT extends PairFaults {
+
+    FenceFaultsIT() {
+        super(LabArbiter.FENCE);
+    }
+}

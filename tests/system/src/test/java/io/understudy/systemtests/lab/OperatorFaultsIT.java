@@ -1,0 +1,12 @@
+package io.understudy.systemtests.lab;
+
+import org.junit.jupiter.api.Order;
+
+/** The faults of two servers with no automatic arbiter. */
+@Order(19)
+class OperatorFaultsIT extends PairFaults {
+
+    OperatorFaultsIT() {
+        super(LabArbiter.OPERATOR);
+    }
+}
