@@ -31,7 +31,17 @@ public final class Messages {
 
     /** The suffixes of the files that make up a bundle. */
     private static final List<String> FEATURES =
-            List.of("", "-services", "-backup", "-devices", "-files", "-databases", "-presence");
+            List.of(
+                    "",
+                    "-services",
+                    "-backup",
+                    "-devices",
+                    "-files",
+                    "-databases",
+                    "-presence",
+                    "-radius",
+                    "-hosts",
+                    "-moves");
 
     private static final ResourceBundle.Control NO_FALLBACK =
             ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
