@@ -225,6 +225,11 @@ public final class Policy {
                 && !users.containsIgnoringCase(name);
     }
 
+    /** Returns the tables' spelling of a name in which case does not count, if they have it. */
+    public Optional<String> storedName(String name) {
+        return users.findIgnoringCase(name).map(UserRows::name);
+    }
+
     /** Returns a name in lower case and without its domain. */
     public static String person(String name) {
         return withoutDomain(name).toLowerCase(Locale.ROOT);
