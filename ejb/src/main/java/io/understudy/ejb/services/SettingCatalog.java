@@ -54,6 +54,7 @@ final class SettingCatalog {
                     .add("radsec.certificate-file", Kind.CERTIFICATES)
                     .add("radsec.certificate-key-file", Kind.PRIVATE_KEY)
                     .add("radsec.authority-file", Kind.CERTIFICATES)
+                    .add("radsec.crl-files", Kind.HOST_PATH)
                     .add("radsec.client-names", Kind.TEXT)
                     .section("storage")
                     .add("radius.max-users", Kind.NUMBER, "1500000")

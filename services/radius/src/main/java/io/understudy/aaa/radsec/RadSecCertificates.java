@@ -1,22 +1,13 @@
 package io.understudy.aaa.radsec;
 
-import io.understudy.encoding.EncodingDetector;
-import io.understudy.pki.PemBlock;
-import io.understudy.pki.PrivateKeys;
-import io.understudy.pki.X509Certificates;
+import io.understudy.aaa.certificate.CertificateFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -68,10 +59,7 @@ final class RadSecCertificates {
             char[] password = new char[0];
             KeyStore own = emptyStore();
             own.setKeyEntry(
-                    "own",
-                    key(chain.get(0).getPublicKey()),
-                    password,
-                    chain.toArray(X509Certificate[]::new));
+                    "own", key(chain.get(0)), password, chain.toArray(X509Certificate[]::new));
             KeyManagerFactory keys =
                     KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, password);
@@ -103,24 +91,9 @@ final class RadSecCertificates {
         return store;
     }
 
-    private PrivateKey key(PublicKey certified) throws IOException {
+    private PrivateKey key(X509Certificate certificate) throws IOException {
         try {
-            PemBlock block =
-                    blocks(settings.key(), "PRIVATE KEY").stream()
-                            .filter(one -> !one.isEncrypted())
-                            .findFirst()
-                            .orElseThrow(() -> new IOException("it has no unencrypted key"));
-            byte[] pkcs8 =
-                    block.label().equals("PRIVATE KEY")
-                            ? block.der()
-                            : PrivateKeys.toPkcs8(block.der(), certified);
-            PrivateKey key =
-                    KeyFactory.getInstance(certified.getAlgorithm())
-                            .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-            if (!isPair(key, certified)) {
-                throw new IOException("the key belongs to another certificate");
-            }
-            return key;
+            return CertificateFiles.key(Files.readAllBytes(settings.key()), certificate);
         } catch (IOException | GeneralSecurityException e) {
             throw unusable(
                     RadSecSettings.KEY,
@@ -130,46 +103,13 @@ final class RadSecCertificates {
         }
     }
 
-    private static boolean isPair(PrivateKey key, PublicKey certified)
-            throws GeneralSecurityException {
-        Signature signature =
-                Signature.getInstance(
-                        switch (key.getAlgorithm()) {
-                            case "RSA" -> "SHA256withRSA";
-                            case "EC" -> "SHA256withECDSA";
-                            default -> key.getAlgorithm();
-                        });
-        signature.initSign(key);
-        signature.update(certified.getEncoded());
-        byte[] signed = signature.sign();
-        signature.initVerify(certified);
-        signature.update(certified.getEncoded());
-        return signature.verify(signed);
-    }
-
     private static List<X509Certificate> certificates(String setting, Path file)
             throws IOException {
         try {
-            List<X509Certificate> found = new ArrayList<>();
-            for (PemBlock block : blocks(file, "CERTIFICATE")) {
-                found.add(X509Certificates.read(block.der()));
-            }
-            return found.isEmpty()
-                    ? List.of(X509Certificates.read(Files.readAllBytes(file)))
-                    : found;
+            return CertificateFiles.certificates(Files.readAllBytes(file));
         } catch (IOException | GeneralSecurityException e) {
             throw unusable(setting, file, "certificates as PEM or DER", e);
         }
-    }
-
-    private static List<PemBlock> blocks(Path file, String label) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        String text =
-                EncodingDetector.unicodeText(bytes)
-                        .orElseGet(() -> new String(bytes, StandardCharsets.ISO_8859_1));
-        return PemBlock.findAll(text).stream()
-                .filter(block -> block.label().endsWith(label))
-                .toList();
     }
 
     private static IOException unusable(

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  *
  * @param port where clients connect; empty if this server only connects to home servers
  * @param authorities the CAs of clients and home servers
+ * @param crls revocation lists of these CAs; without any, revocation is not checked
  * @param clientNames in lower case; a client's certificate must have one, unless the list is empty
  */
 public record RadSecSettings(
@@ -21,6 +22,7 @@ public record RadSecSettings(
         Path certificate,
         Path key,
         Path authorities,
+        List<Path> crls,
         List<String> clientNames) {
 
     /** The shared secret that RFC 6614 prescribes. */
@@ -30,9 +32,10 @@ public record RadSecSettings(
     static final String CERTIFICATE = "radsec.certificate-file";
     static final String KEY = "radsec.certificate-key-file";
     static final String AUTHORITIES = "radsec.authority-file";
+    static final String CRLS = "radsec.crl-files";
     static final String CLIENT_NAMES = "radsec.client-names";
     public static final Set<String> KEYS =
-            Set.of(PORT, CERTIFICATE, KEY, AUTHORITIES, CLIENT_NAMES);
+            Set.of(PORT, CERTIFICATE, KEY, AUTHORITIES, CRLS, CLIENT_NAMES);
 
     /**
      * Reads the settings; empty if the file has none of them.
@@ -50,6 +53,11 @@ public record RadSecSettings(
                         required(file, CERTIFICATE),
                         required(file, KEY),
                         required(file, AUTHORITIES),
+                        Stream.of(file.text(CRLS).orElse("").split(","))
+                                .map(String::strip)
+                                .filter(name -> !name.isEmpty())
+                                .map(file::beside)
+                                .toList(),
                         Stream.of(
                                         file.text(CLIENT_NAMES)
                                                 .orElse("")

@@ -1,5 +1,12 @@
 package io.understudy.aaa.radsec;
 
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.cert.CertificateParsingException;
@@ -18,20 +25,33 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 
-/** Performs mutually authenticated TLS handshakes. Each blocks for ten seconds at most. */
+/**
+ * Performs mutually authenticated TLS handshakes, and closes connections whose peer is revoked
+ * later. A handshake blocks for ten seconds at most.
+ */
 public final class RadSecTls {
 
+    private static final System.Logger LOG = System.getLogger(RadSecTls.class.getName());
     private static final long HANDSHAKE_SECONDS = 10;
     private static final int DNS_NAME = 2;
 
+    /** Without a change of the files, only the expiry of a CRL or certificate can matter. */
+    private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(1);
+
     private final RadSecCertificates certificates;
+    private final RadSecRevocation revocation;
+    private final Clock clock;
+    private final Map<Socket, List<X509Certificate>> peers = new ConcurrentHashMap<>();
     private final List<String> clientNames;
+    private Instant reviewed = Instant.EPOCH;
 
     /**
      * @throws IOException if a certificate or the key is unusable; the message names the setting
      */
-    public RadSecTls(RadSecSettings settings) throws IOException {
+    public RadSecTls(RadSecSettings settings, Clock clock) throws IOException {
         this.certificates = new RadSecCertificates(settings);
+        this.revocation = new RadSecRevocation(settings, clock);
+        this.clock = clock;
         this.clientNames = settings.clientNames();
     }
 
@@ -49,7 +69,7 @@ public final class RadSecTls {
         handshake(socket, tls);
         // FreeRADIUS offers session tickets that it cannot resume with its default settings.
         tls.getSession().invalidate();
-        return new RadSecStream(socket, tls);
+        return open(socket, tls);
     }
 
     /** Secures a client's connection. */
@@ -67,7 +87,47 @@ public final class RadSecTls {
                             + ", which is not in "
                             + RadSecSettings.CLIENT_NAMES);
         }
+        return open(socket, tls);
+    }
+
+    /** The peer is registered before it is checked, so that it cannot miss a new CRL. */
+    private RadSecStream open(Socket socket, SSLSocket tls) throws IOException {
+        List<X509Certificate> chain =
+                Stream.of(tls.getSession().getPeerCertificates())
+                        .map(X509Certificate.class::cast)
+                        .toList();
+        peers.put(socket, chain);
+        Optional<String> problem = revocation.problemOf(chain);
+        if (problem.isPresent()) {
+            peers.remove(socket);
+            throw new SSLPeerUnverifiedException(problem.get());
+        }
         return new RadSecStream(socket, tls);
+    }
+
+    /** Follows the CRL files, and closes the connections that they forbid. Call it every second. */
+    public synchronized void reviewConnections() {
+        boolean changed = revocation.reload();
+        peers.keySet().removeIf(Socket::isClosed);
+        Instant now = clock.instant();
+        if (!changed && Duration.between(reviewed, now).abs().compareTo(REVIEW_INTERVAL) < 0) {
+            return;
+        }
+        reviewed = now;
+        Map<List<X509Certificate>, Optional<String>> problems = new HashMap<>();
+        peers.forEach(
+                (socket, chain) ->
+                        problems.computeIfAbsent(chain, revocation::problemOf)
+                                .ifPresent(problem -> disconnect(socket, problem)));
+    }
+
+    private static void disconnect(Socket socket, String problem) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "RadSec: {0} is disconnected: {1}",
+                socket.getInetAddress().getHostAddress(),
+                problem.replaceAll("\\p{Cntrl}", " "));
+        RadSecStream.closeQuietly(socket);
     }
 
     private static void handshake(Socket socket, SSLSocket tls) throws IOException {

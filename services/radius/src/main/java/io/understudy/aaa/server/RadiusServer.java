@@ -198,8 +198,9 @@ public final class RadiusServer implements MonitoredService {
         LoginJudge judge = new LoginJudge(logins, places, terms, record, clock, settings.node());
         Optional<RadSecTls> tls =
                 settings.radSec().isPresent()
-                        ? Optional.of(new RadSecTls(settings.radSec().get()))
+                        ? Optional.of(new RadSecTls(settings.radSec().get(), clock))
                         : Optional.empty();
+        tls.ifPresent(one -> every(Duration.ofSeconds(1), "radsec-crls", one::reviewConnections));
         Optional<RealmProxy> proxy =
                 settings.proxy().map(realms -> new RealmProxy(realms, tls, random, clock));
         proxy.ifPresent(open::push);

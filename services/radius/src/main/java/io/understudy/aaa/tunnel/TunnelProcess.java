@@ -1,5 +1,7 @@
 package io.understudy.aaa.tunnel;
 
+import io.understudy.aaa.certificate.RepeatedWarnings;
+import io.understudy.aaa.certificate.RevocationLists;
 import io.understudy.part.os.PrivateFiles;
 import io.understudy.part.os.Setpriv;
 import java.io.Closeable;
@@ -18,7 +20,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,7 @@ final class TunnelProcess implements Closeable {
     private final Optional<ChildAccount> account;
     private final Optional<UserPrincipal> user;
     private final Optional<RevocationLists> crls;
+    private final RepeatedWarnings crlWarnings = new RepeatedWarnings(LOG);
     private final Thread keeper = new Thread(this::keep, "tunnels-process");
     private volatile boolean closed;
     private volatile Process process;
@@ -62,8 +64,6 @@ final class TunnelProcess implements Closeable {
     private volatile int port;
     private volatile boolean renewing;
     private List<FileTime> copied = List.of();
-    private List<String> warnings = List.of();
-    private Instant warned = Instant.EPOCH;
 
     /**
      * @param directory for its files; what is there is replaced
@@ -86,7 +86,15 @@ final class TunnelProcess implements Closeable {
         this.clock = clock;
         this.account = ChildAccount.ofHost();
         this.user = owner();
-        this.crls = settings.users().map(file -> new RevocationLists(file, settings.crls()));
+        this.crls =
+                settings.users()
+                        .map(
+                                file ->
+                                        new RevocationLists(
+                                                "EAP-TLS",
+                                                "radius.user-crl-files",
+                                                file,
+                                                settings.crls()));
         reloadCrls();
         prepare();
         keeper.start();
@@ -134,12 +142,7 @@ final class TunnelProcess implements Closeable {
             copied = List.of();
         }
         Instant now = clock.instant();
-        List<String> current = crls.get().warnings(now);
-        if (!current.equals(warnings) || now.isAfter(warned.plus(Duration.ofDays(1)))) {
-            current.forEach(line -> LOG.log(System.Logger.Level.WARNING, "{0}", line));
-            warnings = current;
-            warned = now;
-        }
+        crlWarnings.update(crls.get().warnings(now), now);
     }
 
     /**

@@ -41,7 +41,12 @@ class RadSecCertificatesTest {
         Path pem = write("pem", "\ufeff" + Pem.encode(old.certificate()).replace("\n", "\r\n"));
         RadSecSettings settings =
                 new RadSecSettings(
-                        Optional.empty(), pem, write("key", Pem.encode(old.key())), pem, List.of());
+                        Optional.empty(),
+                        pem,
+                        write("key", Pem.encode(old.key())),
+                        pem,
+                        List.of(),
+                        List.of());
         RadSecCertificates certificates = new RadSecCertificates(settings);
         SSLContext before = certificates.current();
 

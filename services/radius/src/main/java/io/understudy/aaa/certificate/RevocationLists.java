@@ -1,4 +1,4 @@
-package io.understudy.aaa.tunnel;
+package io.understudy.aaa.certificate;
 
 import io.understudy.pki.Pem;
 import java.io.IOException;
@@ -21,15 +21,16 @@ import java.util.Map;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Follows the CRL files for EAP-TLS. A file that becomes unusable keeps its last good content; one
- * that never had any leaves its CA without a CRL, for which FreeRADIUS rejects every certificate.
+ * Follows CRL files. A file that becomes unusable keeps its last good content; one that never had
+ * any leaves its CA without a CRL, so that every certificate of that CA is rejected.
  */
-final class RevocationLists {
+public final class RevocationLists {
 
-    private static final String KEY = "radius.user-crl-files";
     private static final String DELTA_CRL_INDICATOR = "2.5.29.27";
     private static final Duration WARNED_BEFORE = Duration.ofDays(2);
 
+    private final String protocol;
+    private final String key;
     private final Path authorityFile;
     private final List<Path> files;
     private final Map<Path, List<X509CRL>> lists = new LinkedHashMap<>();
@@ -37,13 +38,19 @@ final class RevocationLists {
     private List<X509Certificate> authorities = List.of();
     private List<String> stamps = List.of();
 
-    RevocationLists(Path authorityFile, List<Path> files) {
+    /**
+     * @param protocol names what is protected, in warnings
+     * @param key the setting that lists the files
+     */
+    public RevocationLists(String protocol, String key, Path authorityFile, List<Path> files) {
+        this.protocol = protocol;
+        this.key = key;
         this.authorityFile = authorityFile;
         this.files = files;
     }
 
     /** Reads the files if any was touched; returns whether the CRLs differ from those before. */
-    boolean reload() {
+    public boolean reload() {
         List<String> now = new ArrayList<>(List.of(stamp(authorityFile)));
         files.forEach(file -> now.add(stamp(file)));
         if (files.isEmpty() || now.equals(stamps)) {
@@ -52,11 +59,8 @@ final class RevocationLists {
         stamps = now;
         List<X509CRL> before = all();
         errors.clear();
-        try (InputStream in = Files.newInputStream(authorityFile)) {
-            authorities =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
+        try {
+            authorities = CertificateFiles.certificates(Files.readAllBytes(authorityFile));
         } catch (IOException | GeneralSecurityException e) {
             errors.put(authorityFile, e.toString());
         }
@@ -122,7 +126,13 @@ final class RevocationLists {
         }
     }
 
-    private List<X509CRL> all() {
+    /** Returns the CAs of the authority file; none without CRL files. */
+    public List<X509Certificate> authorities() {
+        return authorities;
+    }
+
+    /** Returns the CRLs of all files. */
+    public List<X509CRL> all() {
         return lists.values().stream().flatMap(List::stream).toList();
     }
 
@@ -138,7 +148,7 @@ final class RevocationLists {
     }
 
     /** Returns the revoked CAs of the authority file, and those below them. */
-    private List<X509Certificate> revokedAuthorities() {
+    public List<X509Certificate> revokedAuthorities() {
         List<X509CRL> crls = all();
         List<X509Certificate> revoked = new ArrayList<>();
         authorities.stream()
@@ -156,7 +166,7 @@ final class RevocationLists {
     }
 
     /** Returns the CRLs as PEM, to be appended to FreeRADIUS's CA file. */
-    String pem() throws IOException {
+    public String pem() throws IOException {
         StringBuilder text = new StringBuilder();
         try {
             for (X509CRL crl : trusted()) {
@@ -172,7 +182,7 @@ final class RevocationLists {
      * Returns whether FreeRADIUS can check the intermediate CAs that clients send. That takes a CRL
      * of every root, and fails for every client if the authority file has an intermediate CA.
      */
-    boolean canCheckWholeChain() {
+    public boolean canCheckWholeChain() {
         return !authorities.isEmpty()
                 && withoutCrl().isEmpty()
                 && authorities.stream()
@@ -190,10 +200,12 @@ final class RevocationLists {
     }
 
     /** Returns what an administrator should fix. */
-    List<String> warnings(Instant now) {
+    public List<String> warnings(Instant now) {
         if (files.isEmpty()) {
             return List.of(
-                    "EAP-TLS accepts revoked certificates, as no CRL is configured: set " + KEY);
+                    protocol
+                            + " accepts revoked certificates, as no CRL is configured: set "
+                            + key);
         }
         List<String> warnings = new ArrayList<>();
         errors.forEach(
@@ -205,27 +217,30 @@ final class RevocationLists {
                                         + "): replace it. Until then "
                                         + (lists.containsKey(file)
                                                 ? "its previous content applies"
-                                                : "EAP-TLS may reject valid certificates")));
+                                                : protocol + " may reject valid certificates")));
         for (X509Certificate authority : withoutCrl()) {
             warnings.add(
                     "there is no CRL of "
                             + authority.getSubjectX500Principal()
-                            + ", so EAP-TLS rejects the users that it issued, and may not notice a"
-                            + " revoked intermediate CA: add its CRL to "
-                            + KEY);
+                            + ", so "
+                            + protocol
+                            + " rejects the certificates that it issued, and may not notice a revoked intermediate CA: add its CRL to "
+                            + key);
         }
         for (X509Certificate authority : revokedAuthorities()) {
             warnings.add(
                     "the CA "
                             + authority.getSubjectX500Principal()
-                            + " is revoked, so EAP-TLS rejects its users: issue new certificates");
+                            + " is revoked, so "
+                            + protocol
+                            + " rejects its certificates: issue new ones");
         }
         lists.forEach((file, crls) -> crls.forEach(crl -> addExpiry(warnings, file, crl, now)));
         return warnings;
     }
 
     /** A CRL that is reissued daily is reported only in the last quarter of its life. */
-    private static void addExpiry(List<String> warnings, Path file, X509CRL crl, Instant now) {
+    private void addExpiry(List<String> warnings, Path file, X509CRL crl, Instant now) {
         if (crl.getNextUpdate() == null) {
             return;
         }
@@ -238,7 +253,9 @@ final class RevocationLists {
                             + file
                             + (now.isAfter(end) ? " expired at " : " expires at ")
                             + end
-                            + "; from then on EAP-TLS rejects all certificates of its CA: replace"
+                            + "; from then on "
+                            + protocol
+                            + " rejects all certificates of its CA: replace"
                             + " the file with a current CRL");
         }
     }
