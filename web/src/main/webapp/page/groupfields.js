@@ -9,7 +9,8 @@ const isPlainList = (value) => Array.isArray(value) && value.every(isPlain);
 
 const TEXT = { fits: isPlain, show: plain, read: (line) => line };
 const NUMBER = { ...TEXT, read: (line) => /^\d{1,9}$/.test(line.normalize("NFKC").trim()) ? Number(line.normalize("NFKC")) : line };
-const FLAG = { ...TEXT, read: (line) => line === "true" };
+const flag = (value) => plain(value).replace(/^(true|yes|on)$/i, "true").replace(/^(false|no|off)$/i, "false");
+const FLAG = { ...TEXT, show: flag, read: (line) => line === "true" };
 const LIST = {
   fits: (value) => isPlainList(value) && !value.some((one) => plain(one).includes(",")),
   show: (value) => value.map(plain).join(", "),

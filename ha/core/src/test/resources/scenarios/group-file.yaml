@@ -43,7 +43,7 @@ cases:
   - { shows: a key without a value, from: "failover: automatic", to: "failover:", fields: [failover] }
   - { shows: a missing name, from: "group: campus", to: "", fields: [group] }
   - { shows: a group name with a blank, from: "group: campus", to: "group: cam pus", fields: [group] }
-  - { shows: a group name that is a number, from: "group: campus", to: "group: 7", fields: [group] }
+  - { shows: a group name that is a list, from: "group: campus", to: "group: [7]", fields: [group] }
   - { shows: a forbidden character in the description, from: "Campus services", to: "R&D", fields: [description] }
   - { shows: another forbidden character, from: "Campus services", to: "'<b>'", fields: [description] }
   - { shows: no node at all, from: "[alpha, beta]", to: "[]", fields: [nodes] }
@@ -124,7 +124,7 @@ cases:
   - { shows: a probe service without a probe, from: "probe: { tcp: \"[::1]:80\" }", to: "", fields: ["instances[0].services[1].probe"] }
   - { shows: a probe service that is to be started, from: "kind: probe", to: "kind: probe\n        start: [x]", fields: ["instances[0].services[1].start"] }
   - { shows: two services of one name, from: "name: link", to: "name: web", fields: ["instances[0].services[1].name"] }
-  - { shows: a flag that is a text, from: "critical: true", to: "critical: 'yes'", fields: ["instances[0].services[0].critical"] }
+  - { shows: a flag that is a text, from: "critical: true", to: "critical: 'sure'", fields: ["instances[0].services[0].critical"] }
   - { shows: a delay without a unit, from: "delay: 5s", to: "delay: 5", fields: ["instances[0].services[0].delay"] }
   - { shows: a delay longer than a day, from: "delay: 5s", to: "delay: 25h", fields: ["instances[0].services[0].delay"] }
   - { shows: restarts below zero, from: "restarts: 2", to: "restarts: -1", fields: ["instances[0].services[0].restarts"] }

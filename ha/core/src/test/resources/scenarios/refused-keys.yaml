@@ -46,7 +46,7 @@
 - at: 0.fallback
   write: true
   says:
-    - "[0].fallback is 'true': write a string, in quotation marks if necessary"
+    - "[0].fallback is 'true', which is unknown: write one of automatic, manual"
 - at: 0.on-quorum-loss
   write: ask
   says:
@@ -188,9 +188,9 @@
   says:
     - "[0].instances[0].services[4].probe.jdbc.password-file is 'p': write an absolute path"
 - at: 0.instances.0.services.4.probe.jdbc.query
-  write: 1
+  write: [1]
   says:
-    - "[0].instances[0].services[4].probe.jdbc.query is '1': write a string, in quotation marks if necessary"
+    - "[0].instances[0].services[4].probe.jdbc.query is a list: write a string, in quotation marks if necessary"
 - at: 0.instances.0.services.1.probe.volume.directory
   says:
     - "[0].instances[0].services[1].probe.volume.directory is missing: add a line directory: /srv/data"
@@ -298,7 +298,7 @@
 - at: 0.instances.0.databases.0.name
   write: 9
   says:
-    - "[0].instances[0].databases[0].name is '9': write a string, in quotation marks if necessary"
+    - "[0].instances[0].databases[0].name is '9': use letters, digits, _ and -, starting with a letter, at most 63 characters"
 - at: 0.instances.0.databases.0.name
   write: a b
   says:
@@ -482,7 +482,7 @@
 - at: 0.instances.0.copies.keep-space
   write: 200
   says:
-    - "[0].instances[0].copies.keep-space is '200': write a string, in quotation marks if necessary"
+    - "[0].instances[0].copies.keep-space is '200': write a whole number and M, G or T, like 500M or 200G"
 - at: 0.instances.0.copies.keep-space
   write: 0G
   says:

@@ -1,5 +1,6 @@
 package io.understudy.alerts.config;
 
+import io.understudy.core.config.parse.Scalars;
 import io.understudy.alerts.config.AlertDestination.Channel;
 import io.understudy.alerts.config.AlertDestination.MailEnvelope;
 import io.understudy.alerts.config.AlertDestination.MailSecurity;
@@ -62,10 +63,10 @@ final class AlertKeys {
                     .checked(AlertKeys::checkMailboxes)
                     .called("a list of addresses like admin@example.org");
     private static final ValueType<String> SECRET =
-            ValueType.SCALAR.checked((s, key, v) -> checkSecret(s, key, v, 0)).called("a secret");
+            ValueType.TEXT.checked((s, key, v) -> checkSecret(s, key, v, 0)).called("a secret");
     private static final ValueType<String> TOKEN = SECRET.checked(AlertKeys::checkToken);
     private static final ValueType<String> PASSWORD =
-            ValueType.SCALAR
+            ValueType.TEXT
                     .checked((s, key, v) -> checkSecret(s, key, v, SHORTEST_PASSWORD))
                     .called("a secret of " + SHORTEST_PASSWORD + " characters or more");
     private static final ValueType<String> USER =
@@ -250,7 +251,7 @@ final class AlertKeys {
         Matcher parts = PLACE.matcher(text);
         return parts.matches()
                 && (parts.group(1) == null || IpAddress.parse(parts.group(1)).isPresent())
-                && ValueType.isWhole(Integer.valueOf(parts.group(2)), 1, HIGHEST_PORT);
+                && Scalars.whole(parts.group(2), 1, HIGHEST_PORT).isPresent();
     }
 
     /** The message does not repeat the URL, which is a secret. */

@@ -1,5 +1,6 @@
 package io.understudy.cluster.document;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -32,6 +33,8 @@ public final class YamlDocument {
 
     private static final int MAX_CHARACTERS = 1 << 20;
     private static final int MAX_DEPTH = 32;
+    private static final Pattern USUAL_NUMBER =
+            Pattern.compile("-?(0|[1-9][0-9]{0,99})(\\.[0-9]{1,99}(E-?[0-9]{1,3})?)?");
 
     private static final YAMLFactory FACTORY =
             YAMLFactory.builder()
@@ -113,7 +116,9 @@ public final class YamlDocument {
 
     /**
      * Returns the tree: Map, List, String, Number, Boolean or null; a list of the documents if
-     * there are several, null if there is none.
+     * there are several, null if there is none. Every value's {@code toString} is what was written,
+     * so {@code 3.10}, {@code 0300} and {@code NO} are strings; the key's type decides their
+     * meaning.
      */
     public Object tree() {
         return tree;
@@ -185,19 +190,23 @@ public final class YamlDocument {
             return switch (token) {
                 case START_OBJECT -> map(parser, path);
                 case START_ARRAY -> list(parser, path);
-                case VALUE_NUMBER_INT -> whole(parser);
-                case VALUE_NUMBER_FLOAT -> parser.getNumberValue();
-                case VALUE_TRUE -> true;
-                case VALUE_FALSE -> false;
+                case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
+                case VALUE_TRUE -> ifWrittenSo(true, parser.getText());
+                case VALUE_FALSE -> ifWrittenSo(false, parser.getText());
                 case VALUE_NULL -> null;
                 default -> parser.getText();
             };
         }
 
-        /** To YAML 0300 is octal and 192; a person means a time or a code, so it stays a text. */
-        private static Object whole(YAMLParser parser) throws IOException {
+        private static Object number(YAMLParser parser) throws IOException {
             String written = parser.getText();
-            return written.matches("0[0-9]+") ? written : parser.getNumberValue();
+            return USUAL_NUMBER.matcher(written).matches()
+                    ? ifWrittenSo(parser.getNumberValue(), written)
+                    : written;
+        }
+
+        private static Object ifWrittenSo(Object value, String written) {
+            return value.toString().equals(written) ? value : written;
         }
 
         private Map<String, Object> map(YAMLParser parser, String path) throws IOException {

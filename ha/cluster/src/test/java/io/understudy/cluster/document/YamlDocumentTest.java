@@ -226,4 +226,69 @@ class YamlDocumentTest {
         assertEquals(Map.of("a", "0300"), YamlDocument.parse("a: 0300").orThrow().tree());
         assertEquals(Map.of("a", 0), YamlDocument.parse("a: 0").orThrow().tree());
     }
+
+    private static List<GroupConfiguration> groups(String text) {
+        return YamlDocument.groups(text, ValidationContext.unknown()).orThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "3.10",
+                "NO",
+                "on",
+                "Yes",
+                "TRUE",
+                "1.20",
+                "1e3",
+                "1_000",
+                "0x1F",
+                "0b11",
+                "+5",
+                "-0",
+                "007",
+                "-012",
+                "089",
+                "1.",
+                ".5",
+                ".inf",
+                ".NaN",
+                "12:30",
+                "1:30.5",
+                "2027-12-31",
+                "0.1234567890123456789",
+                "123456789012345678901234",
+                "2024",
+                "true"
+            })
+    void unquotedTextStaysAsWrittenAndIsStoredSo(String text) {
+        String file =
+                CONTRACT.replace("Campus services", "VALUE")
+                        .replace("\"8000\"]", "VALUE]\n        environment: { A: VALUE }");
+        List<GroupConfiguration> read = groups(file.replace("VALUE", text));
+        assertEquals(groups(file.replace("VALUE", "'" + text + "'")), read);
+        assertEquals(text, read.get(0).instances().get(0).services().get(0).start().get(3));
+        assertEquals(read, groups(YamlDocument.write(GroupFile.toTree(read.get(0)))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'52032'", "\" 52032 \"", "52_032", "+52032", "052032", "0xCB40"})
+    void aNumberIsReadHoweverItIsWritten(String port) {
+        String file = CONTRACT + "        port: VALUE\n    ports: [VALUE]\n";
+        assertEquals(groups(file.replace("VALUE", "52032")), groups(file.replace("VALUE", port)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'65536'", "'1.5'", "'1,200'", "''", "'99999999999999999999'", "yes"})
+    void whatIsNoPortIsRefused(String port) {
+        assertEquals(1, problemsOf(CONTRACT + "        port: " + port + "\n").size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "Off", "FALSE", "'false'"})
+    void aFlagIsReadHoweverItIsWritten(String flag) {
+        assertEquals(
+                groups(CONTRACT.replace("critical: true", "critical: false")),
+                groups(CONTRACT.replace("critical: true", "critical: " + flag)));
+    }
 }

@@ -1,5 +1,7 @@
 package io.understudy.cli.people;
 
+import io.understudy.cluster.document.YamlDocument;
+import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,6 +23,7 @@ final class SourceFile {
                     YAMLFactory.builder()
                             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
                             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+                            .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
                             .build());
 
     private SourceFile() {}
@@ -28,7 +31,11 @@ final class SourceFile {
     static ObjectNode read(Path file, Console console) {
         try {
             Checked<String> text = SavedFile.text(file);
-            if (text.isGood() && YAML.readTree(text.orThrow()) instanceof ObjectNode settings) {
+            Optional<JsonNode> tree =
+                    text.value()
+                            .flatMap(yaml -> YamlDocument.parse(yaml).value())
+                            .map(document -> YAML.valueToTree(document.tree()));
+            if (tree.orElse(null) instanceof ObjectNode settings) {
                 return settings;
             }
         } catch (IOException notYaml) {

@@ -58,7 +58,7 @@ final class ClusterRules {
             if (group.section().isPresent()) {
                 Section written = group.section().get().sections("instances").get(index);
                 List<Section> databases = written.sections("databases");
-                while (!database.equals(databases.get(at).values().get("name"))) {
+                while (!database.equals(String.valueOf(databases.get(at).values().get("name")))) {
                     at++;
                 }
             }

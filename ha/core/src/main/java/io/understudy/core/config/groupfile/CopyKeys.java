@@ -109,7 +109,7 @@ final class CopyKeys {
 
     private static Optional<String> schedule(Section section, String key) {
         // YAML reads a time without a colon as a number; the hint shows the right form.
-        Optional<String> text = ValueType.SCALAR.read(section, key);
+        Optional<String> text = ValueType.TEXT.read(section, key);
         Optional<Schedule.Fault> fault = text.flatMap(Schedule::fault);
         fault.ifPresent(
                 f -> section.report(key, Phrase.of("of-value", text.get(), f.problem()), f.mend()));

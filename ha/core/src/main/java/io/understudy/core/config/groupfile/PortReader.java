@@ -1,5 +1,6 @@
 package io.understudy.core.config.groupfile;
 
+import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.core.text.Phrase;
@@ -38,14 +39,15 @@ record PortReader(ValidationContext context) {
     }
 
     private void check(Section section, String key, Object given, TreeSet<Integer> ports) {
-        if (!(given instanceof Integer) || !ValueType.isWhole(given, 1, HIGHEST)) {
+        Optional<Integer> port = Scalars.whole(given, 1, HIGHEST);
+        if (port.isEmpty()) {
             section.report(key, Section.is(given), Phrase.of("write-whole", 1, HIGHEST));
             return;
         }
-        Phrase node = context.reservedPorts().get((Integer) given);
+        Phrase node = context.reservedPorts().get(port.get());
         if (node != null) {
             section.report(key, Phrase.of("port-of-node", given, node), Phrase.of("leave-port"));
-        } else if (!ports.add((Integer) given)) {
+        } else if (!ports.add(port.get())) {
             section.report(key, Phrase.of("plain-again", given), Phrase.of("name-port-once"));
         }
     }

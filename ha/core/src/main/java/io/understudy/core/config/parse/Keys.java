@@ -126,9 +126,13 @@ public final class Keys<R> {
         return ends;
     }
 
-    /** Reads {@code false} as {@code off}, because YAML parses an unquoted off as a boolean. */
+    /** Reads {@code false} and {@code no} as {@code off}, as YAML 1.1 does. */
     public void withOff(String... names) {
-        List.of(names).forEach(key -> section.values().replace(key, false, "off"));
+        for (String key : names) {
+            if (!Scalars.flag(section.values().get(key)).orElse(true)) {
+                section.values().put(key, "off");
+            }
+        }
     }
 
     private <T> Optional<T> ask(

@@ -29,20 +29,14 @@ public record ValueType<T>(
 
     private static final ValueType<Object> ANY = new ValueType<>("", Section::value, v -> v);
 
-    public static final ValueType<String> TEXT =
-            ANY.to(only(String.class), Phrase.of("write-quoted"), t -> t).called("a string");
-    public static final ValueType<Boolean> FLAG =
-            ANY.to(only(Boolean.class), Phrase.of("write-flag"), f -> f);
-    public static final ValueType<Double> DECIMAL =
-            ANY.to(only(Number.class), Phrase.of("write-decimal"), n -> n)
-                    .as(Number::doubleValue, d -> d);
-
     /** A string; numbers and booleans are converted. */
-    public static final ValueType<String> SCALAR =
-            ANY.to(
-                    v -> Optional.of(v).filter(ValueType::isScalar).map(Object::toString),
-                    Phrase.of("write-quoted"),
-                    t -> t);
+    public static final ValueType<String> TEXT =
+            ANY.to(Scalars::text, Phrase.of("write-quoted"), t -> t).called("a string");
+
+    public static final ValueType<Boolean> FLAG =
+            ANY.to(Scalars::flag, Phrase.of("write-flag"), f -> f);
+    public static final ValueType<Double> DECIMAL =
+            ANY.to(Scalars::decimal, Phrase.of("write-decimal"), n -> n);
 
     public static final ValueType<String> NAME =
             TEXT.where(ConfigSyntax::isName, Phrase.of("use-name"));
@@ -71,16 +65,7 @@ public record ValueType<T>(
 
     public static ValueType<Integer> number(int least, int most) {
         return ANY.to(
-                        v -> Optional.of(v).filter(n -> isWhole(n, least, most)),
-                        Phrase.of("write-whole", least, most),
-                        n -> n)
-                .as(n -> ((Number) n).intValue(), n -> n);
-    }
-
-    public static boolean isWhole(Object value, int least, int most) {
-        return (value instanceof Integer || value instanceof Long || value instanceof Short)
-                && ((Number) value).longValue() >= least
-                && ((Number) value).longValue() <= most;
+                v -> Scalars.whole(v, least, most), Phrase.of("write-whole", least, most), n -> n);
     }
 
     public static ValueType<Duration> duration(Duration least, Duration most) {
@@ -216,11 +201,6 @@ public record ValueType<T>(
         return text.substring(text.indexOf(' ') + 1);
     }
 
-    /** Returns a conversion that accepts only instances of one class. */
-    public static <U> Function<Object, Optional<U>> only(Class<U> type) {
-        return value -> Optional.of(value).filter(type::isInstance).map(type::cast);
-    }
-
     private static Optional<List<String>> texts(Section section, String key) {
         List<String> texts = new ArrayList<>();
         List<Object> list = section.list(key);
@@ -240,16 +220,12 @@ public record ValueType<T>(
         return map.map(m -> texts);
     }
 
-    private static boolean isScalar(Object value) {
-        return value instanceof String || value instanceof Number || value instanceof Boolean;
-    }
-
     private static Optional<String> scalar(Section section, String key, Object value) {
-        if (isScalar(value)) {
-            return Optional.of(value.toString());
+        Optional<String> text = Scalars.text(value);
+        if (text.isEmpty()) {
+            section.report(key, Section.is(value), Phrase.of("write-text"));
         }
-        section.report(key, Section.is(value), Phrase.of("write-text"));
-        return Optional.empty();
+        return text;
     }
 
     private static Optional<List<String>> command(Section section, String key) {

@@ -1,5 +1,6 @@
 package io.understudy.core.config.service;
 
+import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
@@ -45,7 +46,7 @@ public final class ProbeKeys {
             new ValueType<>(
                     "a directory, or [one with thresholds](#volume)",
                     (section, key) ->
-                            section.values().get(key) instanceof String
+                            Scalars.text(section.values().get(key)).isPresent()
                                     ? ValueType.PATH.read(section, key).map(Probe.Volume::of)
                                     : THRESHOLDS.read(section, key),
                     THRESHOLDS.writer());
