@@ -81,11 +81,17 @@ final class ArchiveCatalog implements AutoCloseable {
     }
 
     private List<BackupArchive> own() throws IOException {
+        BackupPlan plan = plans.plan();
+        ArchiveDirectory configured = new ArchiveDirectory(node, plan);
         List<BackupArchive> archives =
-                new ArrayList<>(new ArchiveDirectory(node, BackupPlan.INITIAL.directory()).list());
-        String configured = plans.plan().directory();
-        if (!configured.equals(BackupPlan.INITIAL.directory())) {
-            archives.addAll(bounded(new ArchiveDirectory(node, configured)::list));
+                new ArrayList<>(
+                        bounded(
+                                () -> {
+                                    configured.requireUnchanged();
+                                    return configured.list();
+                                }));
+        if (!plan.directory().equals(BackupPlan.INITIAL.directory())) {
+            archives.addAll(new ArchiveDirectory(node, plan.local()).list());
         }
         return archives;
     }
@@ -125,8 +131,7 @@ final class ArchiveCatalog implements AutoCloseable {
     }
 
     BackupArchive find(String name) throws RefusedException {
-        return attempt(() -> new ArchiveDirectory(node, BackupPlan.INITIAL.directory()).list())
-                .stream()
+        return attempt(() -> new ArchiveDirectory(node, plans.plan().local()).list()).stream()
                 .filter(archive -> archive.name().equals(name))
                 .findFirst()
                 .or(() -> list().archives().stream().filter(a -> a.name().equals(name)).findFirst())

@@ -1,5 +1,10 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.core.text.ShellWord;
+import io.understudy.core.text.Phrase;
+import java.util.UUID;
+import java.util.Objects;
+import io.understudy.batch.set.Destination;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.EntryWriter;
 import io.understudy.cluster.register.DurableFile;
@@ -33,7 +38,7 @@ import java.util.stream.Stream;
 
 /**
  * A directory of archives. It may be shared with the other node and with other clusters, so only
- * files whose names carry this cluster's ID are listed or deleted.
+ * files whose names carry this cluster's ID and {@link Generation} are listed or deleted.
  */
 final class ArchiveDirectory {
 
@@ -46,18 +51,23 @@ final class ArchiveDirectory {
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
+    private final Destination destination;
+    private final BackupPlan.Setup setup;
     private final Path path;
     private final String node;
     private final String prefix;
     private final Pattern names;
 
-    ArchiveDirectory(NodeAccess access, String directory) {
-        path = access.data().resolve(directory).toAbsolutePath().normalize();
+    ArchiveDirectory(NodeAccess access, BackupPlan plan) {
+        destination = new Destination(access.data(), plan.directory());
+        setup = Objects.requireNonNullElse(plan.setup(), new BackupPlan.Setup("", false));
+        path = destination.path();
         node = access.node().name().value();
         prefix =
                 access.node().clusterName()
                         + "-"
                         + access.derive("cluster-backup/id").substring(0, 8)
+                        + (plan.generation() == null ? "" : "-" + plan.generationId())
                         + "-";
         names =
                 Pattern.compile(
@@ -101,18 +111,40 @@ final class ArchiveDirectory {
         }
     }
 
+    /** Tests a directory that an operator chooses, and describes it for the other nodes. */
+    BackupPlan.Setup setUp() throws IOException {
+        requireWritable();
+        return new BackupPlan.Setup(UUID.randomUUID().toString(), destination.isMounted());
+    }
+
     /** Creates the directory if necessary, and a file in it for a moment. */
-    void requireWritable() throws IOException {
-        if (!Files.isDirectory(path)) {
-            DurableFile.makeDirectories(path);
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
-        }
+    private void requireWritable() throws IOException {
+        destination.create();
         Files.delete(Files.createTempFile(path, ".understudy-", ".test"));
+    }
+
+    /** Throws if the directory is not the one that was set up, as when its share is gone. */
+    void requireUnchanged() throws IOException {
+        if ((setup.mounted() && !destination.isMounted()) || destination.isReplaced(setup.id())) {
+            throw new BackupException(
+                    Phrase.of("heard.backup-directory-replaced", path),
+                    Phrase.of("backup.mount-or-accept", node, ShellWord.of(path)));
+        }
+    }
+
+    /** Records the directory on this node if it exists, so that a later change is noticed. */
+    void remember() throws IOException {
+        requireUnchanged();
+        if (Files.isDirectory(path)) {
+            destination.accept(setup.id());
+        }
     }
 
     /** Writes an archive durably under its temporary name. */
     void write(String name, EntryWriter.Content content, LongConsumer progress) throws IOException {
+        requireUnchanged();
         requireWritable();
+        destination.accept(setup.id());
         discardPartials();
         FileStore store = Files.getFileStore(path);
         try (FileChannel channel =

@@ -87,7 +87,7 @@ final class BackupJobs {
             if (Files.exists(journal)) {
                 RunRecord run = PeerJson.read(Files.readAllBytes(journal), RunRecord.class);
                 report(run.endedAt(node.wall().instant(), Optional.of(interrupted())));
-                new ArchiveDirectory(node, BackupPlan.INITIAL.directory()).discardPartials();
+                new ArchiveDirectory(node, plans.plan().local()).discardPartials();
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot clean up after " + journal, e);
@@ -99,9 +99,9 @@ final class BackupJobs {
                 Phrase.of("heard.backup-interrupted"), Phrase.of("backup.fix-and-repeat"));
     }
 
-    BackupJob create(Passphrase passphrase, String directory, boolean scheduled, String by)
+    BackupJob create(Passphrase passphrase, BackupPlan plan, boolean scheduled, String by)
             throws RefusedException {
-        ArchiveDirectory target = new ArchiveDirectory(node, directory);
+        ArchiveDirectory target = new ArchiveDirectory(node, plan);
         Instant now = node.wall().instant();
         RunRecord run = begun(BackupRunKind.CREATE, target.nameFor(now, scheduled), scheduled, by);
         return start("cluster-backup", run, passphrase, target);
@@ -113,7 +113,7 @@ final class BackupJobs {
                 "cluster-backup-verify",
                 begun(BackupRunKind.VERIFY, archive.name(), false, by),
                 passphrase,
-                new ArchiveDirectory(node, plans.plan().directory()));
+                new ArchiveDirectory(node, plans.plan()));
     }
 
     /** Records a scheduled backup that cannot even start. */

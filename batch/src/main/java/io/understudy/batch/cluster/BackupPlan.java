@@ -1,5 +1,6 @@
 package io.understudy.batch.cluster;
 
+import java.util.Optional;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.text.Phrase;
@@ -24,6 +25,8 @@ import java.util.Objects;
  * @param passphrase encrypted; empty if there is none
  * @param settledUntil scheduled times up to this one are done, or were before the schedule was set
  * @param lastSuccess null if there is none, like {@code lastFailure}
+ * @param setup null if the directory is the default, or was set by an earlier release
+ * @param generation null if the cluster was never restored
  */
 record BackupPlan(
         String schedule,
@@ -32,10 +35,20 @@ record BackupPlan(
         String passphrase,
         Instant settledUntil,
         RunRecord lastSuccess,
-        RunRecord lastFailure) {
+        RunRecord lastFailure,
+        Setup setup,
+        Generation generation) {
+
+    /**
+     * One choice of the directory by an operator.
+     *
+     * @param id random
+     * @param mounted whether the directory was on a file system of its own
+     */
+    record Setup(String id, boolean mounted) {}
 
     static final BackupPlan INITIAL =
-            new BackupPlan("off", "cluster-backups", 7, "", Instant.EPOCH, null, null);
+            new BackupPlan("off", "cluster-backups", 7, "", Instant.EPOCH, null, null, null, null);
 
     private static final int MAX_KEEP = 1000;
     private static final Duration OLD_WITHOUT_SCHEDULE = Duration.ofDays(7);
@@ -52,15 +65,51 @@ record BackupPlan(
                         ? run.started()
                         : settledUntil,
                 succeeded && isNewer(run, lastSuccess) ? run : lastSuccess,
-                !succeeded && isNewer(run, lastFailure) ? run : lastFailure);
+                !succeeded && isNewer(run, lastFailure) ? run : lastFailure,
+                setup,
+                generation);
+    }
+
+    /** Right after a restore, the stored generation is still that of the former cluster. */
+    BackupPlan restoredAs(Optional<Generation> onDisk) {
+        return onDisk.filter(
+                        own -> generation == null || !generation.archive().equals(own.archive()))
+                .map(this::with)
+                .orElse(this);
+    }
+
+    private BackupPlan with(Generation own) {
+        return new BackupPlan(
+                schedule,
+                directory,
+                keep,
+                passphrase,
+                settledUntil,
+                lastSuccess,
+                lastFailure,
+                setup,
+                own);
+    }
+
+    String generationId() {
+        return generation == null ? "" : generation.id();
+    }
+
+    /** Returns this plan with the default directory. */
+    BackupPlan local() {
+        return directory.equals(INITIAL.directory) ? this : INITIAL.with(generation);
     }
 
     private static boolean isNewer(RunRecord run, RunRecord other) {
         return run != null && (other == null || run.started().isAfter(other.started()));
     }
 
-    /** Applies a change whose passphrase is already encrypted. */
-    BackupPlan with(BackupScheduleChange change, Instant now) {
+    /**
+     * Applies a change whose passphrase is already encrypted.
+     *
+     * @param chosen counts if the change names a directory
+     */
+    BackupPlan with(BackupScheduleChange change, Setup chosen, Instant now) {
         String times = Objects.requireNonNullElse(change.schedule(), schedule);
         String normal = Lookalikes.plain(times).strip();
         return new BackupPlan(
@@ -70,7 +119,9 @@ record BackupPlan(
                 Objects.requireNonNullElse(change.passphrase(), passphrase),
                 normal.equals(schedule) && !settledUntil.isAfter(now) ? settledUntil : now,
                 lastSuccess,
-                lastFailure);
+                lastFailure,
+                change.directory() == null ? setup : chosen,
+                generation);
     }
 
     List<Problem> problems() {

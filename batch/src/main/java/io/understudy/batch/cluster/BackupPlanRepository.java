@@ -30,6 +30,7 @@ final class BackupPlanRepository {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    private final Optional<Generation> restored;
     private final ReplicatedConfiguration document;
     private final ClusterCipher cipher;
 
@@ -37,6 +38,7 @@ final class BackupPlanRepository {
     private final Map<List<Boolean>, RunRecord> unsaved = new ConcurrentHashMap<>();
 
     BackupPlanRepository(NodeAccess node) {
+        restored = Generation.ofDisk(node);
         document = node.backupState();
         cipher =
                 new ClusterCipher(
@@ -45,11 +47,20 @@ final class BackupPlanRepository {
     }
 
     BackupPlan plan() {
-        return withUnsaved(document.current().map(Document::text).orElse(""));
+        return withUnsaved(text(document));
+    }
+
+    /** Returns the plan as a majority has stored it. */
+    static BackupPlan stored(NodeAccess node) {
+        return parse(text(node.backupState()));
+    }
+
+    private static String text(ReplicatedConfiguration document) {
+        return document.current().map(Document::text).orElse("");
     }
 
     private BackupPlan withUnsaved(String text) {
-        BackupPlan plan = parse(text);
+        BackupPlan plan = parse(text).restoredAs(restored);
         for (RunRecord run : unsaved.values()) {
             plan = plan.with(run);
         }
@@ -73,9 +84,10 @@ final class BackupPlanRepository {
         flush();
     }
 
-    /** Proposes the results that a majority does not have yet. Does not block. */
+    /** Proposes the results and the generation that a majority lacks. Does not block. */
     void flush() {
-        if (!unsaved.isEmpty()) {
+        BackupPlan known = parse(text(document));
+        if (!unsaved.isEmpty() || !known.restoredAs(restored).equals(known)) {
             document.change("understudy", text -> format(withUnsaved(text)))
                     .thenApply(BackupPlanRepository::parse)
                     .thenAccept(
@@ -84,14 +96,17 @@ final class BackupPlanRepository {
         }
     }
 
-    void change(BackupScheduleChange change, Instant now, String by) throws RefusedException {
+    void change(BackupScheduleChange change, BackupPlan.Setup setup, Instant now, String by)
+            throws RefusedException {
         try {
             BackupPlan stored =
                     parse(
-                            document.change(by, text -> format(parse(text).with(change, now)))
+                            document.change(
+                                            by,
+                                            text -> format(parse(text).with(change, setup, now)))
                                     .toCompletableFuture()
                                     .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-            if (stored.with(change, now).equals(stored)) {
+            if (stored.with(change, setup, now).equals(stored)) {
                 return;
             }
         } catch (ExecutionException | TimeoutException e) {

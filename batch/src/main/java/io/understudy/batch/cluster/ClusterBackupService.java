@@ -50,6 +50,9 @@ final class ClusterBackupService implements ClusterBackups, AutoCloseable {
     private final long started;
     private OptionalLong dueSince = OptionalLong.empty();
 
+    /** The directory and its setup, as this node last tried to record them. */
+    private volatile List<Object> remembered = List.of();
+
     ClusterBackupService(
             NodeAccess node,
             Path nodeFile,
@@ -76,6 +79,7 @@ final class ClusterBackupService implements ClusterBackups, AutoCloseable {
         jobs.abortStalled();
         long nanos = node.nanos().getAsLong();
         BackupPlan plan = plans.plan();
+        rememberDirectory(plan);
         if (nanos - started < START_DELAY.toNanos()
                 || !plan.isDue(now())
                 || !isScheduler()
@@ -89,13 +93,32 @@ final class ClusterBackupService implements ClusterBackups, AutoCloseable {
         }
         Optional<Passphrase> passphrase = plans.passphrase();
         if (passphrase.isPresent()) {
-            jobs.create(passphrase.get(), plan.directory(), true, SCHEDULER);
+            jobs.create(passphrase.get(), plan, true, SCHEDULER);
         } else {
             jobs.failScheduled(
                     new BackupException(
                             Phrase.of("heard.backup-passphrase-lost"),
                             Phrase.of("backup.fix-and-repeat")),
                     SCHEDULER);
+        }
+    }
+
+    /** Each node does this at once, because it may write its first archive only months later. */
+    private void rememberDirectory(BackupPlan plan) {
+        List<Object> chosen = List.of(plan.directory(), Optional.ofNullable(plan.setup()));
+        if (chosen.equals(remembered)) {
+            return;
+        }
+        remembered = chosen;
+        try {
+            catalog.bounded(
+                    () -> {
+                        new ArchiveDirectory(node, plan).remember();
+                        return null;
+                    });
+        } catch (IOException e) {
+            System.getLogger(ClusterBackupService.class.getName())
+                    .log(System.Logger.Level.WARNING, "cluster backups: {0}", e.getMessage());
         }
     }
 
@@ -126,8 +149,8 @@ final class ClusterBackupService implements ClusterBackups, AutoCloseable {
             throws RefusedException, InvalidConfigurationException {
         Passphrase chosen = passphrase(passphrase);
         requireNone(chosen.problem().stream().toList());
-        String directory = (local ? BackupPlan.INITIAL : plans.plan()).directory();
-        return jobs.create(chosen, directory, false, by).snapshot().view(Locale.ROOT);
+        BackupPlan plan = local ? plans.plan().local() : plans.plan();
+        return jobs.create(chosen, plan, false, by).snapshot().view(Locale.ROOT);
     }
 
     @Override
@@ -211,24 +234,18 @@ final class ClusterBackupService implements ClusterBackups, AutoCloseable {
                         change.keep(),
                         passphrase.map(plans::encrypt).orElse(null));
         Instant now = node.wall().instant();
-        BackupPlan wanted = plans.plan().with(encrypted, now);
+        BackupPlan wanted = plans.plan().with(encrypted, null, now);
         requireNone(wanted.problems());
-        if (change.directory() != null) {
-            requireWritable(wanted.directory());
-        }
-        plans.change(encrypted, now, by);
+        plans.change(encrypted, change.directory() == null ? null : setUp(wanted), now, by);
+        rememberDirectory(plans.plan());
         return wanted.scheduleView(now());
     }
 
-    private void requireWritable(String directory) throws InvalidConfigurationException {
+    private BackupPlan.Setup setUp(BackupPlan plan) throws InvalidConfigurationException {
         try {
-            catalog.bounded(
-                    () -> {
-                        new ArchiveDirectory(node, directory).requireWritable();
-                        return null;
-                    });
+            return catalog.bounded(new ArchiveDirectory(node, plan)::setUp);
         } catch (IOException e) {
-            requireNone(
+            throw new InvalidConfigurationException(
                     List.of(
                             new Problem(
                                     "directory",

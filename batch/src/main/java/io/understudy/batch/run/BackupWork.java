@@ -1,5 +1,8 @@
 package io.understudy.batch.run;
 
+import io.understudy.core.text.ShellWord;
+import io.understudy.batch.cluster.Generation;
+import io.understudy.batch.set.Destination;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.Dump;
 import io.understudy.batch.run.RunFailure.Refused;
@@ -39,6 +42,10 @@ record BackupWork(NodeAccess node, Places places, Outcomes outcomes) {
         }
         part.enter(RunPart.Step.PREPARING);
         HostFacts.Engine facts = places.facts(cold.database());
+        // The last backup of a move is for the other node, and must not keep the services down.
+        if (!run.servicesStopped()) {
+            requireUnchanged(new Destination(node.data(), cold.plan().backupPath()));
+        }
         SetFolder folder = places.backups(cold.plan());
         Instant taken = node.wall().instant();
         SetId id = SetId.of(taken, node.node().name(), ThreadLocalRandom.current().nextInt());
@@ -55,6 +62,18 @@ record BackupWork(NodeAccess node, Places places, Outcomes outcomes) {
         } finally {
             part.dumped();
         }
+    }
+
+    private synchronized void requireUnchanged(Destination directory) throws IOException, Refused {
+        if (directory.isReplaced("")) {
+            throw new Refused(
+                    Phrase.of("heard.backup-directory-replaced", directory.path()),
+                    Phrase.of(
+                            "heard.backup-mount-or-forget",
+                            node.node().name(),
+                            ShellWord.of(directory.recordFile())));
+        }
+        directory.accept("");
     }
 
     private void dump(RunPart part, Cold cold, SetWriter writer) throws Exception {
@@ -78,21 +97,27 @@ record BackupWork(NodeAccess node, Places places, Outcomes outcomes) {
                 node.epoch(cold.instance()),
                 taken,
                 run.id(),
-                facts.traits());
+                facts.traits(),
+                Generation.idOf(node));
     }
 
     /**
      * Deletes what the plan does not keep, in a folder of sets; one at a time, as all databases of
-     * a run come here together.
+     * a run come here together. A restored cluster and its origin can read each other's sets, and
+     * delete only their own.
      */
     synchronized void tidy(Cold cold, SetFolder folder) throws IOException {
         Retention retention =
                 new Retention(
                         cold.plan().keepSets(), cold.plan().keepFor(), cold.plan().keepBytes());
         List<Retention.Held> held = new ArrayList<>();
+        String generation = Generation.idOf(node);
         boolean heard = outcomes.learn(cold, folder);
         for (Cold one : Cold.all(cold.of())) {
             for (Manifest set : folder.sets(one.instance(), one.name())) {
+                if (!set.origin().generation().equals(generation)) {
+                    continue;
+                }
                 held.add(
                         new Retention.Held(
                                 set.id().text(),

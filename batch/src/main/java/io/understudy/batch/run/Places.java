@@ -1,5 +1,6 @@
 package io.understudy.batch.run;
 
+import io.understudy.batch.cluster.Generation;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.EngineException;
@@ -163,7 +164,7 @@ final class Places implements EngineSource {
                         : Optional.empty();
         SetFolder made = new SetFolder(root.path(), seal, key, node.nanos());
         // Once in the life of this process: nobody makes or receives anything there yet.
-        made.sweep();
+        made.sweep(Generation.idOf(node));
         folders.put(root, made);
         return made;
     }

@@ -254,35 +254,44 @@ public final class SetFolder {
     /**
      * Removes what a killed process left: sets that were made here at once, those that came in when
      * they were not continued for three days. To be called when this process begins.
+     *
+     * @param generation of this cluster; what another cluster is writing stays
      */
-    public void sweep() throws IOException {
+    public void sweep(String generation) throws IOException {
         for (String instance : names(root)) {
             if (InstanceName.isValid(instance)) {
                 Path databases = root.resolve(instance);
                 for (String database : names(databases)) {
-                    sweep(InstanceName.of(instance), database, databases.resolve(database));
+                    sweep(
+                            InstanceName.of(instance),
+                            database,
+                            databases.resolve(database),
+                            generation);
                 }
             }
         }
     }
 
-    private void sweep(InstanceName instance, String database, Path sets) throws IOException {
+    private void sweep(InstanceName instance, String database, Path sets, String generation)
+            throws IOException {
         for (String name : names(sets)) {
             if (SetId.isValid(name)) {
                 Path path = sets.resolve(name);
                 SetDirectory set = new SetDirectory(path, instance, database, new SetId(name));
-                if (!set.isSealed() && Growth.of(path).isEmpty() && !isContinued(set)) {
+                if (!set.isSealed() && Growth.of(path).isEmpty() && !isKept(set, generation)) {
                     set.delete();
                 }
             }
         }
     }
 
-    private boolean isContinued(SetDirectory set) throws IOException {
+    private boolean isKept(SetDirectory set, String generation) throws IOException {
         try {
-            return set.readBegun(seal).received() && set.idle().compareTo(RECEIVED_KEPT) < 0;
+            SetDirectory.Begun begun = set.readBegun(seal);
+            return !begun.origin().generation().equals(generation)
+                    || (begun.received() && set.idle().compareTo(RECEIVED_KEPT) < 0);
         } catch (SetException e) {
-            return false;
+            return e.kind() == Kind.OTHER_CLUSTER;
         }
     }
 

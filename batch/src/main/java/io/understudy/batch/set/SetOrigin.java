@@ -23,6 +23,7 @@ import java.util.TreeMap;
  * @param taken the moment whose data it holds
  * @param run the run that it belongs to
  * @param traits what must be alike where it is restored, such as {@code encoding}; sorted
+ * @param generation tells a restored cluster from its origin; empty if it was never restored
  */
 public record SetOrigin(
         String cluster,
@@ -35,7 +36,8 @@ public record SetOrigin(
         long epoch,
         Instant taken,
         String run,
-        Map<String, String> traits) {
+        Map<String, String> traits,
+        String generation) {
 
     private static final int LONGEST = 300;
     private static final int MOST_TRAITS = 64;
@@ -55,6 +57,9 @@ public record SetOrigin(
         checkText("engineVersion", engineVersion);
         checkText("productVersion", productVersion);
         checkText("run", run);
+        // Sets of earlier releases have none.
+        generation = Objects.requireNonNullElse(generation, "");
+        checkText("generation", generation);
         if (epoch < 0) {
             throw new IllegalArgumentException("epoch: below 0");
         }

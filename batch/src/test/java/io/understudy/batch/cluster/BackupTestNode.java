@@ -53,7 +53,7 @@ final class BackupTestNode implements AutoCloseable {
     /** What all nodes of a test agree on. */
     static final class Shared {
         final int port = LoopbackNode.freePort();
-        final String secret = Secret.fresh();
+        volatile String secret = Secret.fresh();
         volatile Instant now = Instant.parse("2026-03-01T01:00:00Z");
         volatile List<GroupConfiguration> groups = List.of();
         volatile Optional<NodeName> active = Optional.of(LoopbackNode.BETA);
@@ -97,6 +97,7 @@ final class BackupTestNode implements AutoCloseable {
             case "node" -> node;
             case "data" -> data;
             case "derive" -> secret.ofNodes().deriveHex((String) arguments[0]);
+            case "deriveOfMembers" -> secret.deriveHex((String) arguments[0]);
             case "groups" -> shared.groups;
             case "backupState" -> peering.backupState();
             case "server" -> peering.server();

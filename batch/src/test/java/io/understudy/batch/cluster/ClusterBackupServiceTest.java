@@ -1,5 +1,8 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.cluster.peer.Secret;
+import io.understudy.batch.testing.TestShare;
+import java.util.Set;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -80,6 +83,10 @@ class ClusterBackupServiceTest {
         Files.writeString(directory.resolve("radius.key"), "the key");
         Files.writeString(directory.resolve("proxy.yaml"), "a: { secret-file: home.secret }");
         Files.writeString(directory.resolve("home.secret"), "the secret");
+        startNodes();
+    }
+
+    private void startNodes() throws IOException {
         alpha = new BackupTestNode(LoopbackNode.ALPHA, directory, shared);
         beta = new BackupTestNode(LoopbackNode.BETA, directory, shared);
         witness = new BackupTestNode(NodeName.of("witness"), directory, shared);
@@ -253,5 +260,103 @@ class ClusterBackupServiceTest {
         assertThrows(
                 InvalidConfigurationException.class,
                 () -> alpha.backups.create("too short", false, "ann"));
+    }
+
+    private String backUp(BackupTestNode node) throws Exception {
+        shared.now = shared.now.plusSeconds(1);
+        BackupRun run = node.backups.create(PASSPHRASE, false, "ann");
+        assertEquals(BackupRunState.DONE, run.state(), run.error());
+        return run.archive();
+    }
+
+    private void assertDirectoryRefused(BackupTestNode node, Path store) throws Exception {
+        shared.now = shared.now.plusSeconds(1);
+        BackupRun run = node.backups.create(PASSPHRASE, false, "ann");
+        assertEquals(BackupRunState.FAILED, run.state());
+        assertTrue(run.error().contains("not the one that was set up"), run.error());
+        assertTrue(run.next().endsWith("--directory '" + store + "'"), run.next());
+        assertEquals(Set.of(), archives(store));
+    }
+
+    private static Set<String> archives(Path store) {
+        String[] names = store.toFile().list((parent, name) -> name.endsWith(".backup"));
+        return names == null ? Set.of() : Set.of(names);
+    }
+
+    private void awaitDirectory(BackupTestNode node, Path store) {
+        await().atMost(LIMIT)
+                .until(() -> node.backups.schedule().directory().equals(store.toString()));
+    }
+
+    @Test
+    void aDirectoryThatWasReplacedFailsOnBothNodesUntilItIsSetUpAgain() throws Exception {
+        Path store = directory.resolve("the share");
+        schedule(store.toString(), 2);
+        awaitDirectory(beta, store);
+        pass(Duration.ZERO);
+        backUp(alpha);
+
+        Files.move(store, directory.resolve("away"));
+        assertDirectoryRefused(alpha, store);
+        Files.createDirectory(store);
+        assertDirectoryRefused(beta, store);
+        assertEquals(List.of("alpha", "beta"), alpha.backups.archives().unreachable());
+        alpha.backups.changeSchedule(new BackupScheduleChange(null, null, 3, null), "ann");
+        assertDirectoryRefused(alpha, store);
+
+        schedule(store.toString(), 2);
+        assertEquals(Set.of(backUp(alpha)), archives(store));
+    }
+
+    @Test
+    void aNodeThatHasNeverSeenTheShareDoesNotWriteToItsMountPoint() throws Exception {
+        Path store = directory.resolve("the share");
+        try (TestShare share = new TestShare(store)) {
+            schedule(store.toString(), 2);
+            awaitDirectory(beta, store);
+            share.unmount();
+            pass(Duration.ZERO);
+            assertDirectoryRefused(beta, store);
+            assertDirectoryRefused(alpha, store);
+            share.mount();
+            assertFalse(alpha.backups.archives().unreachable().contains("beta"));
+        }
+    }
+
+    /** Restarts the cluster with a new first line in its secret. */
+    private void renewSecret() throws IOException {
+        stop();
+        shared.secret =
+                Secret.forWitness(Secret.fresh())
+                        + shared.secret.substring(shared.secret.indexOf('\n'));
+        startNodes();
+    }
+
+    @Test
+    void aRestoredClusterPrunesOnlyItsOwnArchivesAlsoAfterItsSecretIsRotated() throws Exception {
+        Path store = directory.resolve("share");
+        schedule(store.toString(), 1);
+        backUp(alpha);
+        renewSecret();
+        String origin = backUp(alpha);
+        assertEquals(Set.of(origin), archives(store));
+
+        Files.writeString(
+                alpha.data.resolve("restore.json"), "{\"archive\":\"one\",\"phase\":\"WRITTEN\"}");
+        renewSecret();
+        String restored = backUp(alpha);
+        assertEquals(Set.of(origin, restored), archives(store));
+
+        // Beta has no record of the restore, like a node that has joined later.
+        await().atMost(LIMIT)
+                .until(
+                        () -> {
+                            alpha.backups.tick();
+                            BackupRun last = beta.backups.status(Locale.ROOT).lastSuccess();
+                            return last != null && last.archive().equals(restored);
+                        });
+        renewSecret();
+        assertEquals(Set.of(origin, backUp(beta)), archives(store));
+        assertEquals(Set.of(origin, backUp(alpha)), archives(store));
     }
 }

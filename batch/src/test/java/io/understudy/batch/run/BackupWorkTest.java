@@ -1,5 +1,10 @@
 package io.understudy.batch.run;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import org.junit.jupiter.api.function.Executable;
+import io.understudy.batch.testing.TestShare;
+import io.understudy.batch.set.Destination;
+import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -86,5 +91,35 @@ class BackupWorkTest {
                 node.node().name(),
                 node.wall().instant(),
                 node.nanos());
+    }
+
+    @Test
+    void nothingIsWrittenToTheLocalDiskWhenTheShareIsGone() throws Exception {
+        try (LoopbackNode node =
+                        new LoopbackNode(LoopbackNode.ALPHA, LoopbackNode.freePort(), data);
+                TestShare share = new TestShare(data.resolve("copies/backup"))) {
+            node.groups = List.of(RoundsTest.group());
+            node.active = Optional.of(LoopbackNode.ALPHA);
+            Places places = new Places(node);
+            Cold cold = places.find(RoundsTest.IMC, "settings").orElseThrow();
+            Executable backUp =
+                    () -> {
+                        CopyRun run = run(node);
+                        new BackupWork(node, places, null)
+                                .dump(
+                                        run,
+                                        run.part("settings").orElseThrow(),
+                                        cold,
+                                        () -> {},
+                                        e -> {});
+                    };
+            assertDoesNotThrow(backUp);
+            share.unmount();
+            assertThrows(RunFailure.Refused.class, backUp);
+            assertEquals(0, data.resolve("copies/backup").toFile().list().length);
+
+            Files.delete(new Destination(data, "copies/backup").recordFile());
+            assertDoesNotThrow(backUp);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.understudy.batch.run;
 
+import io.understudy.batch.cluster.Generation;
+import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.batch.run.LiveRecord.Live;
@@ -74,6 +76,10 @@ class OutcomesTest {
     }
 
     private SetId write(SetFolder folder, int day) throws IOException {
+        return write(folder, day, "");
+    }
+
+    private SetId write(SetFolder folder, int day, String generation) throws IOException {
         Instant taken = FIRST.plusSeconds(day * 86_400L);
         SetId id = SetId.of(taken, LoopbackNode.ALPHA, day);
         SetOrigin origin =
@@ -88,7 +94,8 @@ class OutcomesTest {
                         1,
                         taken,
                         "run-" + day,
-                        Map.of());
+                        Map.of(),
+                        generation);
         try (SetWriter writer = folder.begin(id, origin)) {
             writer.readFrom(new ByteArrayInputStream(new byte[] {(byte) day}));
             writer.finish(Map.of(), taken);
@@ -148,5 +155,24 @@ class OutcomesTest {
         standby.tidy(cold, came);
         assertEquals(2, left(came).size(), "the newest that failed may be mended");
         assertEquals(good, left(came).get(1));
+    }
+
+    @Test
+    void aRestoredClusterAndItsOriginDeleteOnlyTheirOwnSets() throws Exception {
+        Path record = alpha.data().resolve("restore.json");
+        Files.writeString(record, "{\"archive\":\"one\",\"phase\":\"WRITTEN\"}");
+        String generation = Generation.idOf(alpha);
+        SetId first = write(made, 1);
+        SetId second = write(made, 2);
+        write(made, 3, generation);
+        SetId newest = write(made, 4, generation);
+        restored(newest);
+        backup.tidy(cold, made);
+        assertEquals(List.of(newest, second, first), left(made));
+
+        Files.delete(record);
+        restored(second);
+        backup.tidy(cold, made);
+        assertEquals(List.of(newest, second), left(made));
     }
 }

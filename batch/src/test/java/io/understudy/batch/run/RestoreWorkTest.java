@@ -84,7 +84,8 @@ class RestoreWorkTest {
                 2,
                 TAKEN,
                 "run",
-                Map.of());
+                Map.of(),
+                "");
     }
 
     /** The database cannot have been written to here. */

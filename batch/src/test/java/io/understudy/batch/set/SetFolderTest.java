@@ -152,7 +152,10 @@ class SetFolderTest {
         assertEquals(List.of(), restarted.sets(IMC, DATABASE));
         assertEquals(Kind.UNFINISHED, refused(() -> restarted.blocks(IMC, DATABASE, id(1), 0)));
         Manifest whole = write(restarted, id(2), dump(10, 1));
-        restarted.sweep();
+        restarted.sweep("restored");
+        new SetFolder(after, SetSeal.of("ab".repeat(32)), Optional.empty(), () -> 0).sweep("");
+        assertTrue(Files.exists(after.resolve("imc/aclm_db/" + id(1))), "swept by another cluster");
+        restarted.sweep("");
         assertFalse(Files.exists(after.resolve("imc/aclm_db/" + id(1))));
         assertEquals(List.of(whole), restarted.sets(IMC, DATABASE));
     }
@@ -261,7 +264,7 @@ class SetFolderTest {
                     directories::toString);
         }
         folder.begin(SetSamples.id(2), SetSamples.origin("流量")).close();
-        folder.sweep();
+        folder.sweep("");
         assertEquals(1, folder.sets(SetSamples.IMC, "流量").size());
     }
 }

@@ -155,7 +155,7 @@ class SetReceiverTest {
             Path set = restarted.resolve("imc/aclm_db/" + id(1));
             damage(set.resolve(random.nextBoolean() ? "data" : "blocks"), random);
             SetFolder folder = folder(restarted, Optional.empty());
-            folder.sweep();
+            folder.sweep("");
             try (SetReceiver receiver = receive(folder)) {
                 assertTrue(receiver.blocks() < BLOCKS - 1, shown);
                 send(receiver, BLOCKS);

@@ -42,7 +42,8 @@ public final class SetSamples {
                 7,
                 TAKEN,
                 "run-1",
-                Map.of("encoding", "UTF8"));
+                Map.of("encoding", "UTF8"),
+                "");
     }
 
     public static SetId id(int number) {

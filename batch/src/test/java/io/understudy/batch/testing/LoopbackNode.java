@@ -1,5 +1,7 @@
 package io.understudy.batch.testing;
 
+import io.understudy.cluster.register.Suffrage;
+import java.time.Duration;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
@@ -67,6 +69,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     private final Path data;
     private final PeerServer server;
     private final PeerClient client;
+    private final ReplicatedConfiguration backupState;
 
     /**
      * @param clusterPort the same for both, from {@link #freePort}
@@ -88,6 +91,17 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
                         data.toString());
         this.server = new PeerServer(node, SECRET, "");
         this.client = new PeerClient(node, SECRET, "");
+        this.backupState =
+                new ReplicatedConfiguration(
+                        "backup-state",
+                        node,
+                        data.resolve("backup-state"),
+                        server,
+                        client,
+                        Duration.ofSeconds(3),
+                        wall,
+                        alarm -> {},
+                        Suffrage.granted());
         server.start();
     }
 
@@ -139,6 +153,11 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     }
 
     @Override
+    public String deriveOfMembers(String purpose) {
+        return SECRET.deriveHex(purpose);
+    }
+
+    @Override
     public List<GroupConfiguration> groups() {
         return groups;
     }
@@ -155,7 +174,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
 
     @Override
     public ReplicatedConfiguration backupState() {
-        throw new UnsupportedOperationException("copies make no cluster backup");
+        return backupState;
     }
 
     @Override
@@ -311,6 +330,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
 
     @Override
     public void close() {
+        backupState.close();
         client.close();
         server.close();
     }

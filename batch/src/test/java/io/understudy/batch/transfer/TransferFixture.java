@@ -88,7 +88,7 @@ public final class TransferFixture implements AutoCloseable, Acceptance {
     public static void main(String[] arguments) throws Exception {
         Path root = Path.of(arguments[0]);
         try (TransferFixture nodes = new TransferFixture(root)) {
-            nodes.received.sweep();
+            nodes.received.sweep("");
             Path said = root.resolve("port.new");
             Files.writeString(said, Integer.toString(nodes.port()));
             Files.move(said, root.resolve("port"), StandardCopyOption.ATOMIC_MOVE);

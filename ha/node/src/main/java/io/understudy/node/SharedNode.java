@@ -81,6 +81,11 @@ record SharedNode(
     }
 
     @Override
+    public String deriveOfMembers(String purpose) {
+        return secret.deriveHex(purpose);
+    }
+
+    @Override
     public List<GroupConfiguration> groups() {
         return configurations.groups();
     }

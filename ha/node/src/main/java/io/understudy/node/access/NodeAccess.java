@@ -38,6 +38,12 @@ public interface NodeAccess {
     /** Returns 64 hexadecimal digits made from the nodes' secret, the same on all nodes. */
     String derive(String purpose);
 
+    /**
+     * Like {@link #derive}, from the secret of all members. A witness knows that one, and a restore
+     * or a rotation renews it.
+     */
+    String deriveOfMembers(String purpose);
+
     /** Returns the groups in force. */
     List<GroupConfiguration> groups();
 

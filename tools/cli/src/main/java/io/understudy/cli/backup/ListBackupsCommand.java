@@ -30,7 +30,11 @@ final class ListBackupsCommand extends RemoteCommand {
     }
 
     private void print(NodeClient client, BackupArchives found) {
-        console.out().println(client.get(ClusterBackupCommands.PATH).path("message").asText());
+        JsonNode status = client.get(ClusterBackupCommands.PATH);
+        console.out().println(status.path("message").asText());
+        if (status.path("state").asText().equals("FAILED")) {
+            console.out().println(status.at("/lastFailure/next").asText());
+        }
         for (BackupArchive one : found.archives()) {
             String size = Columns.right(Bytes.show(one.bytes()), SIZE_WIDTH);
             console.out().println(one.created() + size + "  " + one.node() + ":" + one.path());

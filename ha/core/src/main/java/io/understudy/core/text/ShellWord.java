@@ -1,0 +1,17 @@
+package io.understudy.core.text;
+
+import java.util.regex.Pattern;
+
+/** Quotes values for commands that people paste into a POSIX shell. */
+public final class ShellWord {
+
+    private static final Pattern SAFE = Pattern.compile("[\\w/.,:@%+-]+");
+
+    private ShellWord() {}
+
+    /** Returns the value as one word of a command, in single quotes unless it needs none. */
+    public static String of(Object value) {
+        String text = value.toString();
+        return SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}
