@@ -50,6 +50,15 @@ public interface DatabaseEngine extends AutoCloseable {
             throws DatabaseException, InterruptedException;
 
     /**
+     * After a failed {@link #primary}: returns true if this copy has certainly accepted no write in
+     * that epoch, and makes sure that it will not.
+     */
+    boolean abortPromotion(Epoch epoch) throws DatabaseException, IOException, InterruptedException;
+
+    /** Returns a new view of the other node's standby; the caller closes it. */
+    StandbyProgress standbyProgress();
+
+    /**
      * Begins what is left to do after {@link #primary} and takes the disk: told when clients need
      * not wait for the services any more. Does not block.
      */

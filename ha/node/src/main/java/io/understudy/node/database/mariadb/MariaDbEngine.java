@@ -1,5 +1,6 @@
 package io.understudy.node.database.mariadb;
 
+import io.understudy.node.database.StandbyProgress;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
@@ -183,6 +184,17 @@ public final class MariaDbEngine implements DatabaseEngine {
         }
         observation.renewed();
         role = DatabaseRole.PRIMARY;
+    }
+
+    /** The epoch is on disk before the server becomes writable. */
+    @Override
+    public boolean abortPromotion(Epoch epoch) throws IOException {
+        return files.primaryEpoch().filter(epoch::equals).isEmpty();
+    }
+
+    @Override
+    public StandbyProgress standbyProgress() {
+        return new MariaDbStandbyProgress(own, other);
     }
 
     /** Forgetting the former primary takes a second if that is unreachable. */

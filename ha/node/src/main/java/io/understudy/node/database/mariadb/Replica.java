@@ -170,12 +170,13 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
         return GtidPosition.parse(own.value("SELECT @@gtid_slave_pos"));
     }
 
-    /** The limit counts from the last progress. */
+    /** The limit counts from the last progress, or sign of work on a long transaction. */
     private void awaitApplied(
             GtidPosition target, Duration limit, MariaDbServer.Cancellation cancellation)
             throws DatabaseException, SQLException, InterruptedException {
         GtidPosition last = applied();
         long moved = System.nanoTime();
+        long worked = moved;
         while (!last.covers(target)) {
             cancellation.check();
             ReplicaStatus status = ReplicaStatus.of(own, Connections.USUAL_LIMIT).orElseThrow();
@@ -183,12 +184,17 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
             if (!now.equals(last)) {
                 last = now;
                 moved = System.nanoTime();
+                worked = moved;
             } else if (!status.isApplying() && status.hasFailedToApply()) {
                 throw new ApplyException(
                         Phrase.of("heard.mariadb-not-applied", place, status.error()).toString());
-            } else if (System.nanoTime() - moved > limit.toNanos()) {
-                throw new DatabaseException(
-                        Phrase.of("heard.mariadb-not-applied", place, "timeout").toString());
+            } else if (System.nanoTime() - worked > limit.toNanos()) {
+                if (Applier.isWorking(own, System.nanoTime() - moved)) {
+                    worked = System.nanoTime();
+                } else if (applied().equals(last)) {
+                    throw new DatabaseException(
+                            Phrase.of("heard.mariadb-not-applied", place, "timeout").toString());
+                }
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }

@@ -1,5 +1,6 @@
 package io.understudy.node.database.postgresql;
 
+import io.understudy.node.database.StandbyProgress;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
@@ -221,6 +222,16 @@ public final class PostgresEngine implements DatabaseEngine {
                     observation.renewed();
                     return null;
                 });
+    }
+
+    @Override
+    public boolean abortPromotion(Epoch epoch) throws DatabaseException, InterruptedException {
+        return primaryCommand.abort();
+    }
+
+    @Override
+    public StandbyProgress standbyProgress() {
+        return new PostgresStandbyProgress(place, own);
     }
 
     @Override

@@ -405,11 +405,12 @@ final class PostgresServer {
 
     private void awaitReady(Child started, long deadline, Duration limit)
             throws DatabaseException, InterruptedException, IOException {
+        ReplayDeadline replay = new ReplayDeadline(deadline, System::nanoTime);
         while (!PostmasterFile.read(directory.data()).ready(started.pid())) {
             if (!started.isAlive()) {
                 throw ended("did not start");
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (replay.hasPassed(() -> ReplayDeadline.segmentOf(started.pid()))) {
                 kill();
                 throw ServerEndedException.late(
                         place + " was not ready within " + limit.toMillis() + " ms",

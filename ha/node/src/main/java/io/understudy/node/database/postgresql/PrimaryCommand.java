@@ -130,13 +130,16 @@ final class PrimaryCommand {
         directory.writePassword(place.passwordFor().apply("application"));
         own.close();
         // A copy that followed must change its timeline, or two histories would share one.
-        boolean followed = Files.exists(directory.data().resolve("standby.signal"));
+        boolean followed = isStandby();
         if (followed) {
             settings.writeStandby(Optional.empty());
         } else {
             settings.writePrimary(mode);
         }
+        long starting = System.nanoTime();
         startServer(deadline);
+        // A long replay may have used up the limit.
+        deadline += System.nanoTime() - starting;
         if (passwords.areFormer()) {
             // Who still knows a former password may write as soon as it is promoted.
             settings.writePrimary(mode);
@@ -146,6 +149,19 @@ final class PrimaryCommand {
         } else if (followed) {
             promote(mode, deadline);
         }
+    }
+
+    /** PostgreSQL removes the file before it accepts a write. */
+    private boolean isStandby() {
+        return Files.exists(directory.data().resolve("standby.signal"));
+    }
+
+    /** Ends a promotion that has not taken effect; returns false if it may have. */
+    boolean abort() throws DatabaseException, InterruptedException {
+        if (isStandby()) {
+            server.kill();
+        }
+        return isStandby();
     }
 
     /** A diverged copy that has tried to follow knows a timeline that it cannot reach. */
@@ -207,12 +223,13 @@ final class PrimaryCommand {
             replication.set(mode, CommandGate.left(deadline));
         }
         own.run(ANSWER, connection -> Queries.text(connection, "SELECT pg_promote(false)"));
+        ReplayDeadline replay = new ReplayDeadline(deadline, System::nanoTime);
         while (inRecovery()) {
             gate.checkNotCut();
             if (!server.running()) {
                 throw server.ended("ended while it was promoted");
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (replay.hasPassed(this::replayed)) {
                 throw new DatabaseException(
                         place + " was not promoted in time; see " + place.log());
             }
@@ -226,6 +243,11 @@ final class PrimaryCommand {
             return;
         }
         later("the checkpoint after its promotion", () -> own.checkpoint(CHECKPOINT));
+    }
+
+    private Optional<String> replayed() throws SQLException {
+        return own.run(
+                ANSWER, connection -> Queries.text(connection, "SELECT pg_last_wal_replay_lsn()"));
     }
 
     private boolean inRecovery() throws SQLException {
