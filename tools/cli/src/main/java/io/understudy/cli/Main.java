@@ -1,5 +1,6 @@
 package io.understudy.cli;
 
+import io.understudy.host.process.JavaRuntime;
 import io.understudy.cli.aaa.AaaCommands;
 import io.understudy.cli.act.ActionCommand;
 import io.understudy.cli.act.AdmitCommand;
@@ -86,6 +87,7 @@ public final class Main {
 
     /** Runs the command and ends the process with its exit code. */
     public static void main(String[] arguments) {
+        JavaRuntime.launchWithoutHelper();
         System.setProperty(
                 "java.util.logging.SimpleFormatter.format", "%1$tF %1$tT %4$s %5$s%6$s%n");
         System.exit(run(arguments, console(arguments)));

@@ -1,5 +1,6 @@
 package io.understudy.node.service;
 
+import io.understudy.host.process.JavaRuntime;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ public final class BundledCommand {
         String defaultHeap = command.get(1).equals("radius") ? "1g" : "256m";
         String heap = environment.getOrDefault(HEAP, System.getenv().getOrDefault(HEAP, ""));
         List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.add(JavaRuntime.executable().toString());
         words.add("-Xmx" + (heap.isEmpty() ? defaultHeap : heap));
         words.addAll(
                 List.of(

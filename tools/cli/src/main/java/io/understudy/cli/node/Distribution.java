@@ -1,5 +1,6 @@
 package io.understudy.cli.node;
 
+import io.understudy.host.process.JavaRuntime;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import java.io.File;
@@ -114,7 +115,7 @@ public record Distribution(Path home) {
 
     /** Returns this process's own java. */
     public static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return JavaRuntime.executable().toString();
     }
 
     /**

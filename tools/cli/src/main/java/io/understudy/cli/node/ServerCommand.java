@@ -1,5 +1,6 @@
 package io.understudy.cli.node;
 
+import io.understudy.host.process.JavaRuntime;
 import io.understudy.cli.archive.ClassArchive;
 import io.understudy.core.config.node.NodeConfiguration;
 import java.io.IOException;
@@ -117,6 +118,7 @@ record ServerCommand(NodeSetup setup, Distribution distribution) {
         List<String> options = new ArrayList<>(COMMON_POOL);
         options.addAll(CALM);
         options.addAll(URGENT);
+        options.add(JavaRuntime.launchOption());
         options.addAll(
                 List.of(
                         "-Djava.io.tmpdir=" + Files.createDirectories(run.resolve("tmp")),

@@ -1,0 +1,68 @@
+package io.understudy.host.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** The Java installation of this process, which a package update may replace at any time. */
+public final class JavaRuntime {
+
+    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
+
+    private JavaRuntime() {}
+
+    /** Returns the directory of this process's Java. */
+    public static Path home() {
+        return Path.of(System.getProperty("java.home"));
+    }
+
+    /**
+     * Makes this JVM start processes without {@code jspawnhelper}, which refuses a JVM of another
+     * version. Call it before the first process is started. An operator's own choice stays.
+     */
+    public static void launchWithoutHelper() {
+        // FORK copies the page tables, which stalls a large JVM; Java 25 deprecates VFORK.
+        String mechanism = Runtime.version().feature() < 25 ? "VFORK" : "FORK";
+        System.getProperties().putIfAbsent(LAUNCH_MECHANISM, mechanism);
+    }
+
+    /** Returns the option that has the same effect on a JVM that this process starts. */
+    public static String launchOption() {
+        launchWithoutHelper();
+        return "-D" + LAUNCH_MECHANISM + "=" + System.getProperty(LAUNCH_MECHANISM);
+    }
+
+    /**
+     * Returns the {@code java} with which to start another JVM. Where each update has a directory
+     * of its own, as on RHEL, that may be the successor of this process's: the most recently
+     * installed one beside it with the same feature version.
+     */
+    public static Path executable() {
+        Path own = home().resolve("bin/java");
+        if (Files.isExecutable(own)) {
+            return own;
+        }
+        try (Stream<Path> installed = Files.list(home().resolve("..").normalize())) {
+            return installed
+                    .filter(JavaRuntime::hasSameFeatureVersion)
+                    .map(other -> other.resolve("bin/java"))
+                    .filter(Files::isExecutable)
+                    .max(Comparator.comparingLong(java -> java.toFile().lastModified()))
+                    .orElse(own);
+        } catch (IOException e) {
+            return own;
+        }
+    }
+
+    private static boolean hasSameFeatureVersion(Path other) {
+        String version = "JAVA_VERSION=\"" + Runtime.version().feature() + "\\D.*";
+        try {
+            return Files.readAllLines(other.resolve("release")).stream()
+                    .anyMatch(line -> line.matches(version));
+        } catch (IOException notJava) {
+            return false;
+        }
+    }
+}
