@@ -1,5 +1,6 @@
 package io.understudy.cli;
 
+import io.understudy.host.log.QueuedHandler;
 import io.understudy.cli.hostname.OwnName;
 import io.understudy.cluster.log.LogSanitizer;
 import io.understudy.core.service.ServiceEnd;
@@ -41,6 +42,7 @@ public final class Foreground {
      */
     public static int run(Console console, String name, Path config, Start part) {
         LogSanitizer.install();
+        QueuedHandler.install();
         Thread.setDefaultUncaughtExceptionHandler(Foreground::threadFailed);
         try {
             Optional<HealthEndpoint> health = openHealthEndpoint(console);
@@ -105,8 +107,16 @@ public final class Foreground {
                             error);
         } finally {
             if (error instanceof OutOfMemoryError) {
-                Runtime.getRuntime().halt(OUT_OF_MEMORY);
+                halt(OUT_OF_MEMORY);
             }
+        }
+    }
+
+    private static void halt(int status) {
+        try {
+            QueuedHandler.drain();
+        } finally {
+            Runtime.getRuntime().halt(status);
         }
     }
 
@@ -129,7 +139,7 @@ public final class Foreground {
         asked.countDown();
         try {
             // Without this the exit status would be that of the signal, for an orderly end.
-            Runtime.getRuntime().halt(ended.get());
+            halt(ended.get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {

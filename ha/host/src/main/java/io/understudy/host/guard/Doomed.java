@@ -12,8 +12,6 @@ import java.util.concurrent.TimeUnit;
 /** What must die, until it has died; all calls come under the guard's lock. */
 final class Doomed {
 
-    private static final System.Logger LOG = System.getLogger(Doomed.class.getName());
-
     /** When what was killed should be gone. */
     static final long SOON_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -35,21 +33,15 @@ final class Doomed {
         roots.add(root);
     }
 
-    /** Adds those that are not in it yet; returns whether there were any. */
-    boolean add(Collection<GuardedChild> victims, String why) {
+    /** Adds those that are not in it yet, and returns them. */
+    List<GuardedChild> add(Collection<GuardedChild> victims) {
         List<GuardedChild> fresh = victims.stream().filter(c -> roots.add(c.process())).toList();
-        if (fresh.isEmpty()) {
-            return false;
+        if (!fresh.isEmpty()) {
+            inVain = 0;
+            ProcessTable table = ProcessTable.read();
+            fresh.forEach(child -> trees.remember(child.process(), table));
         }
-        inVain = 0;
-        ProcessTable table = ProcessTable.read();
-        fresh.forEach(child -> trees.remember(child.process(), table));
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "killed {0}: {1}",
-                fresh.stream().map(c -> c.instance() + ":" + c.process().pid()).toList(),
-                why);
-        return true;
+        return fresh;
     }
 
     /** Returns after how long to kill again. */

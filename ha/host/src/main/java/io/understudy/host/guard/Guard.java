@@ -1,5 +1,6 @@
 package io.understudy.host.guard;
 
+import io.understudy.host.log.QueuedHandler;
 import io.understudy.core.address.WireReport;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.address.AddressKeeper;
@@ -85,6 +86,8 @@ public final class Guard implements AutoCloseable {
     }
 
     Guard(LongSupplier nanos, Registry registry, PortGate ports, Duration hangLimit) {
+        // The guard and its parts log while they hold the lock.
+        QueuedHandler.install();
         this.nanos = nanos;
         this.hangLimitMillis = hangLimit.toMillis();
         this.sentinel = new Sentinel(registry.file());
@@ -173,15 +176,16 @@ public final class Guard implements AutoCloseable {
 
     private void endIfHung(String occasion) {
         if (jvmAlive && connected && stillness.tooLong() && leases.anyOver(nanos.getAsLong())) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "ended the server process: it has been still for {0} ms, and {1}",
-                    stillness.millis(),
-                    occasion);
+            long stillMillis = stillness.millis();
             hung = true;
             jvm.ifPresent(doomed::add);
             abandon("the server process hangs");
             killDoomed();
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "ended the server process: it has been still for {0} ms, and {1}",
+                    stillMillis,
+                    occasion);
         }
     }
 
@@ -434,8 +438,14 @@ public final class Guard implements AutoCloseable {
     }
 
     private void doom(Collection<GuardedChild> victims, String why) {
-        if (doomed.add(victims, why)) {
+        List<GuardedChild> fresh = doomed.add(victims);
+        if (!fresh.isEmpty()) {
             killDoomed();
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "killed {0}: {1}",
+                    fresh.stream().map(c -> c.instance() + ":" + c.process().pid()).toList(),
+                    why);
         }
     }
 

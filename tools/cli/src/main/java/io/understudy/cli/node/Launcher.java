@@ -1,5 +1,7 @@
 package io.understudy.cli.node;
 
+import io.understudy.host.log.QueuedOutput;
+import io.understudy.host.log.QueuedHandler;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.archive.ClassArchive;
@@ -35,6 +37,7 @@ final class Launcher {
     private static final Duration POLITE = Duration.ofSeconds(15);
 
     private final Console console;
+    private final QueuedOutput output;
     private final Distribution distribution;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -45,7 +48,16 @@ final class Launcher {
      * @param distribution what it runs
      */
     Launcher(Console console, Distribution distribution) {
-        this.console = console;
+        // A stalled journal or terminal must not delay a kill, a restart or a stop.
+        QueuedHandler.install();
+        this.output = new QueuedOutput(console.out());
+        this.console =
+                new Console(
+                        output.stream(),
+                        console.err(),
+                        console.messages(),
+                        console.environment(),
+                        console.terminal());
         this.distribution = distribution;
     }
 
@@ -205,6 +217,8 @@ final class Launcher {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        output.drain();
+        QueuedHandler.drain();
         // Without this the exit status would be that of the signal, 143, for an orderly stop.
         // The hook also runs after a failure, which systemd must see to start the node again.
         Runtime.getRuntime().halt(failed ? ExitCode.FAILED : ExitCode.DONE);
@@ -243,5 +257,6 @@ final class Launcher {
             }
         }
         closed.countDown();
+        output.drain();
     }
 }

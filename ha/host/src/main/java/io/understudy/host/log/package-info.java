@@ -1,0 +1,2 @@
+/** Logging that never blocks the thread that logs. */
+package io.understudy.host.log;
