@@ -1,10 +1,9 @@
 package io.understudy.ejb;
 
+import io.understudy.host.log.QueuedHandler;
 import io.understudy.access.AccessRuntime;
 import io.understudy.access.api.AccessServices;
-import io.understudy.cluster.document.SavedFile;
 import io.understudy.cluster.log.LogSanitizer;
-import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.ejb.grid.ClusterJobs;
 import io.understudy.ejb.grid.DataGrid;
 import io.understudy.ejb.grid.GridStatus;
@@ -74,10 +73,12 @@ public class RecoveryManager implements RunningNode {
             LOG.log(System.Logger.Level.INFO, "no node file: this application runs without a node");
             return;
         }
+        // The log shares its disk with the data, and threads that renew leases write to it.
+        QueuedHandler.install();
         try {
             runtime =
                     new NodeRuntime(
-                            read(Path.of(file)),
+                            Path.of(file),
                             Path.of(System.getProperty(DATA)),
                             Path.of(System.getProperty(SECRET)),
                             this::exit);
@@ -95,10 +96,6 @@ public class RecoveryManager implements RunningNode {
         String name = System.getProperty(GRID_NAME, node.node().clusterName());
         grid = new DataGrid(node, settings, name, node::checkPeer);
         grid.start(jobs, gridStatus);
-    }
-
-    private static NodeConfiguration read(Path file) throws IOException {
-        return SavedFile.node(file, System.getenv()).orThrow();
     }
 
     /** Ends the process from a thread of its own: the container's shutdown waits for this bean. */
@@ -121,6 +118,7 @@ public class RecoveryManager implements RunningNode {
             present.end(STOP_LIMIT);
         }
         Optional.ofNullable(grid).ifPresent(DataGrid::close);
+        QueuedHandler.uninstall();
         LogSanitizer.uninstall();
     }
 

@@ -52,7 +52,8 @@ record GridNode(
     }
 
     GridAddresses addresses() {
-        return new GridAddresses(configuration);
+        // A peer's address may have changed since the start.
+        return new GridAddresses(client.node());
     }
 
     GridTimers timers() {

@@ -1,5 +1,7 @@
 package io.understudy.node;
 
+import io.understudy.cluster.document.SavedFile;
+import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.membership.MembershipFile;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -31,8 +33,9 @@ public final class NodeRuntime implements AutoCloseable {
      * @param whenStopped run once all instances are down after {@link Recoveries#stop}
      * @throws IOException if a port, a file or the guard is unavailable
      */
-    public NodeRuntime(NodeConfiguration node, Path data, Path secretFile, Runnable whenStopped)
+    public NodeRuntime(Path nodeFile, Path data, Path secretFile, Runnable whenStopped)
             throws IOException {
+        NodeConfiguration node = SavedFile.node(nodeFile, System.getenv()).orThrow();
         NodeConfiguration inForce = new MembershipFile(data).applyTo(node).orThrow();
         NodeContext context =
                 new NodeContext(
@@ -70,6 +73,9 @@ public final class NodeRuntime implements AutoCloseable {
             // NODE_STARTED must precede the events of the recovery loops.
             history.events().started(ProductVersion.current());
             recovery.start(cluster);
+            cluster.peering()
+                    .whenMemberMoved(() -> executors.workers().execute(recoveries::reconfigure));
+            cluster.peering().followAddresses(new NodeFileAddresses(nodeFile, System.getenv()));
         } catch (IOException | RuntimeException e) {
             close();
             throw e;

@@ -1,5 +1,7 @@
 package io.understudy.cluster.member;
 
+import java.io.UncheckedIOException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.events.EventLog;
 import io.understudy.cluster.heartbeat.Heartbeat;
@@ -74,6 +76,8 @@ public final class Peering implements AutoCloseable {
     private final MemberDisk disk;
     private final List<ReplicatedConfiguration> documents;
     private final RegisterSet registers;
+    private final AddressChanges addresses;
+    private final List<Runnable> moveListeners = new CopyOnWriteArrayList<>();
 
     /**
      * Binds the ports and opens the files; nothing is answered or sent until {@link #start}.
@@ -140,6 +144,7 @@ public final class Peering implements AutoCloseable {
             proof = keep(new ProofOfDeath(node, client, PROOF_LIMIT, System::nanoTime));
             heartbeat = keep(new Heartbeat(node, secret, version, timers, proof, System::nanoTime));
             heartbeat.listen(proof);
+            addresses = new AddressChanges(heartbeat);
             client.routeBy(heartbeat::observed);
             documents =
                     List.of(
@@ -250,11 +255,45 @@ public final class Peering implements AutoCloseable {
     }
 
     /** Talks to the members of a cluster whose witness was added or removed. */
-    public void useMembers(NodeConfiguration changed) throws IOException {
+    public synchronized void useMembers(NodeConfiguration members) throws IOException {
+        NodeConfiguration changed = addresses.applyTo(members);
         proof.addMembers(changed);
         heartbeat.useMembers(changed.members());
         server.useMembers(changed);
         client.useMembers(changed, !hasVoted());
+    }
+
+    /** Accepts a member at a new address without a restart, once the node file has that address. */
+    public void followAddresses(NodeFileAddresses file) {
+        server.allowMoves(caller -> file.contains(caller) && move(caller));
+    }
+
+    /** Adds a listener that is called after {@link #node} has got a member's new address. */
+    public void whenMemberMoved(Runnable listener) {
+        moveListeners.add(listener);
+    }
+
+    private boolean move(NodeConfiguration.Member caller) {
+        synchronized (this) {
+            if (node().members().contains(caller)) {
+                // Another of its connections was first.
+                return true;
+            }
+            if (!addresses.accept(caller)) {
+                return false;
+            }
+            NodeConfiguration changed = addresses.applyTo(node());
+            try {
+                heartbeat.useMembers(changed.members());
+            } catch (IOException e) {
+                throw new UncheckedIOException("a node file has numeric addresses only", e);
+            }
+            proof.addMembers(changed);
+            client.useMembers(changed, false);
+        }
+        LOG.log(System.Logger.Level.INFO, "{0} is at {1} now", caller.name(), caller.address());
+        moveListeners.forEach(Runnable::run);
+        return true;
     }
 
     /** Returns whether this member's data directory has ever had a vote. */

@@ -1,5 +1,8 @@
 package io.understudy.cluster.peer;
 
+import java.util.HashMap;
+import java.util.function.Predicate;
+import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.cluster.peer.Introduction.Refused;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
@@ -20,6 +23,7 @@ final class Gate {
     private final String version;
     private volatile Members members;
     private volatile Supplier<Optional<NodeConfiguration>> reload = Optional::empty;
+    private volatile Predicate<Member> mayMove = member -> false;
     private final Map<Refused, Long> told = new ConcurrentHashMap<>();
     private volatile Consumer<Refused> listener = refused -> {};
     private volatile BiFunction<NodeName, String, Optional<String>> further =
@@ -27,6 +31,12 @@ final class Gate {
 
     /** The members in force, and whether a witness was ever added or removed. */
     private record Members(Map<String, String> addresses, Introduction own, boolean changed) {
+        Members with(Member moved) {
+            Map<String, String> changedAddresses = new HashMap<>(addresses);
+            changedAddresses.put(moved.name().value(), moved.address());
+            return new Members(Map.copyOf(changedAddresses), own, changed);
+        }
+
         /** An invited witness may start, but learns nothing before it has its vote. */
         boolean isWaiting(NodeName member, String path) {
             return changed
@@ -52,7 +62,7 @@ final class Gate {
                 new Members(Introduction.addresses(node), Introduction.of(node, version), false);
     }
 
-    void useMembers(NodeConfiguration node) {
+    synchronized void useMembers(NodeConfiguration node) {
         members =
                 new Members(
                         Introduction.addresses(node),
@@ -62,6 +72,15 @@ final class Gate {
 
     void reloadBy(Supplier<Optional<NodeConfiguration>> source) {
         reload = source;
+    }
+
+    void allowMoves(Predicate<Member> rule) {
+        mayMove = rule;
+    }
+
+    private synchronized Members move(Member moved) {
+        members = members.with(moved);
+        return members;
     }
 
     void refuse(BiFunction<NodeName, String, Optional<String>> rule) {
@@ -110,6 +129,11 @@ final class Gate {
         Optional<Refused> refused = known.own().contradiction(known.addresses(), member, said);
         if (refused.isEmpty()) {
             return further.apply(member, path);
+        }
+        Member caller = new Member(member, said.address());
+        if (refused.get().why() == Introduction.Contradiction.MEMBER_ADDRESS_DIFFERS
+                && mayMove.test(caller)) {
+            return check(move(caller), member, introduction, path);
         }
         tell(refused.get());
         return refused.map(r -> r.sentence(self));

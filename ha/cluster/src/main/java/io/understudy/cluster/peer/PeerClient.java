@@ -84,14 +84,19 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Calls the members of a cluster whose witness was added or removed.
+     * Calls the members of a cluster whose members or their addresses have changed.
      *
      * @param reconnect whether to introduce this member again to those that stay
      */
     public void useMembers(NodeConfiguration changed, boolean reconnect) {
+        List<NodeName> unchanged =
+                changed.members().stream()
+                        .filter(node.members()::contains)
+                        .map(NodeConfiguration.Member::name)
+                        .toList();
         routes.useMembers(changed);
         node = changed;
-        lines.drop(peer -> reconnect || !others().contains(peer));
+        lines.drop(peer -> reconnect || !unchanged.contains(peer));
         keptPorts.forEach(this::keepOpen);
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.cluster.peer;
 
+import java.util.function.Predicate;
 import io.understudy.cluster.peer.Reception.Guest;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.cluster.trouble.Trouble;
@@ -179,6 +180,14 @@ public final class PeerServer implements AutoCloseable {
     /** Accepts the members of a cluster whose witness was added or removed. */
     public void useMembers(NodeConfiguration changed) {
         gate.useMembers(changed);
+    }
+
+    /**
+     * Names the rule that is asked before a member is refused for its address. If it agrees, the
+     * member is expected at that address from then on.
+     */
+    public void allowMoves(Predicate<NodeConfiguration.Member> rule) {
+        gate.allowMoves(rule);
     }
 
     /** Names where to look for changed members before a call is refused. */

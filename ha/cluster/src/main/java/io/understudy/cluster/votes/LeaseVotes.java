@@ -125,6 +125,7 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
             peering.server().handleMemberChannel(PATH, this::answer);
         }
         peering.heartbeat().listen(this);
+        peering.whenMemberMoved(() -> datagrams.addMembers(peering.node()));
     }
 
     private Moment now() {

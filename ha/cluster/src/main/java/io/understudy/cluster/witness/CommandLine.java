@@ -22,12 +22,12 @@ final class CommandLine {
     private static final String FORMAT = "java.util.logging.SimpleFormatter.format";
 
     private final NodeConfiguration node;
-    private final Path home;
+    private final Path file;
     private final Path data;
 
-    private CommandLine(NodeConfiguration node, Path home, Path data) {
+    private CommandLine(NodeConfiguration node, Path file, Path data) {
         this.node = node;
-        this.home = home;
+        this.file = file;
         this.data = data;
     }
 
@@ -42,11 +42,15 @@ final class CommandLine {
         NodeConfiguration node = read(file);
         Path home = file.getParent();
         String data = options.getOrDefault("--data", home.resolve(node.dataDirectory()).toString());
-        return new CommandLine(node, home, Path.of(data));
+        return new CommandLine(node, file, Path.of(data));
     }
 
     NodeConfiguration node() {
         return node;
+    }
+
+    Path file() {
+        return file;
     }
 
     Path data() {
@@ -56,7 +60,7 @@ final class CommandLine {
     /** Returns the cluster's secret: the launcher's word, else the node file's. */
     Path secret() {
         String told = System.getProperty("understudy.secret.file");
-        return told != null ? Path.of(told) : home.resolve(node.secretFile());
+        return told != null ? Path.of(told) : file.resolveSibling(node.secretFile());
     }
 
     /** Ends the process with status 1; never returns. */

@@ -1,5 +1,6 @@
 package io.understudy.cluster.witness;
 
+import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.membership.MembershipService;
 import io.understudy.cluster.peer.Secret;
@@ -24,12 +25,13 @@ public final class Witness implements AutoCloseable {
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final Peering peering;
 
     private Witness(NodeConfiguration node, Path data, Path secretFile) throws IOException {
         try {
             Secret secret = Secret.load(secretFile);
             // Opened first and so closed last: a refused port tells peers that nothing runs here.
-            Peering peering =
+            peering =
                     keep(
                             new Peering(
                                     node,
@@ -60,6 +62,11 @@ public final class Witness implements AutoCloseable {
     public static Witness start(NodeConfiguration node, Path data, Path secretFile)
             throws IOException {
         return new Witness(node, data, secretFile);
+    }
+
+    /** As {@link Peering#followAddresses}. */
+    void followAddresses(NodeFileAddresses file) {
+        peering.followAddresses(file);
     }
 
     /** Waits until the witness has ended. */

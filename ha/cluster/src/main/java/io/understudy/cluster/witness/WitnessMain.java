@@ -1,5 +1,6 @@
 package io.understudy.cluster.witness;
 
+import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.core.config.node.NodeConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,9 @@ public final class WitnessMain {
         }
         try {
             Files.createDirectories(line.data());
-            run(node, Witness.start(node, line.data(), line.secret()));
+            Witness witness = Witness.start(node, line.data(), line.secret());
+            witness.followAddresses(new NodeFileAddresses(line.file(), System.getenv()));
+            run(node, witness);
         } catch (IOException | RuntimeException e) {
             throw CommandLine.fail(
                     "The witness " + node.name() + " cannot start: " + e.getMessage());

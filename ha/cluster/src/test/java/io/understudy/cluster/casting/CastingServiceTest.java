@@ -44,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("servers")
 class CastingServiceTest {
 
+    private static final String OLD_ADDRESS = "127.81.2.2";
+    private static final String NEW_ADDRESS = "127.81.2.5";
     private static final InstanceName ONE = InstanceName.of("one");
     private static final InstanceName TWO = InstanceName.of("two");
 
@@ -89,6 +91,43 @@ class CastingServiceTest {
 
         awaitText(beta.peering.configuration(), "changed after a reboot");
         assertEquals(List.of(), beta.splits);
+    }
+
+    @Test
+    void aNodeRejoinsFromANewAddressOnceTheRunningOnesFileHasIt() throws IOException {
+        beta.shutDown();
+        awaitAlone(alpha);
+        beta.editNodeFile(OLD_ADDRESS, NEW_ADDRESS);
+        beta.start();
+        assertNoMajority(beta);
+        assertEquals(OLD_ADDRESS, alpha.peering.node().otherVoter().address());
+
+        alpha.editNodeFile(OLD_ADDRESS, NEW_ADDRESS);
+
+        awaitTogether();
+        assertEquals(NEW_ADDRESS, alpha.peering.node().otherVoter().address());
+        write(beta.peering.configuration(), "from the new address");
+        awaitText(alpha.peering.configuration(), "from the new address");
+        EVENTUALLY.until(
+                () ->
+                        join(alpha.leases.hold(ONE, new Epoch(1), Duration.ofSeconds(5)))
+                                == LeaseOutcome.GIVEN);
+    }
+
+    @Test
+    void aNewAddressIsRefusedWhileTheNodeIsHeardAtTheOldOne(@TempDir Path other)
+            throws IOException {
+        alpha.editNodeFile(OLD_ADDRESS, NEW_ADDRESS);
+        PairMember duplicate =
+                new PairMember(TestNodes.at(alpha.peering.node().clusterPort()), BETA, other);
+        duplicate.editNodeFile(OLD_ADDRESS, NEW_ADDRESS);
+        duplicate.start();
+        try {
+            EVENTUALLY.until(() -> alpha.events().toString().contains("MEMBER_ADDRESS_DIFFERS"));
+            assertEquals(OLD_ADDRESS, alpha.peering.node().otherVoter().address());
+        } finally {
+            duplicate.crash();
+        }
     }
 
     @Test

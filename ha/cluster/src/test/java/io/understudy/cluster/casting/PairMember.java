@@ -1,5 +1,8 @@
 package io.understudy.cluster.casting;
 
+import io.understudy.cluster.document.SavedFile;
+import java.nio.file.Files;
+import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.testing.TestNodes;
 import io.understudy.cluster.votes.LeaseVotes;
@@ -27,7 +30,8 @@ final class PairMember implements SplitListener {
     Peering peering;
     LeaseVotes leases;
     CastingService casting;
-    private final NodeConfiguration node;
+    private final Path nodeFile;
+    private NodeConfiguration node;
 
     PairMember(TestNodes nodes, NodeName name, Path root) {
         data = root.resolve(name.value());
@@ -36,6 +40,17 @@ final class PairMember implements SplitListener {
         file.put("cluster.casting-vote", "operator");
         file.remove("http.port");
         node = NodeFile.read(file).value().orElseThrow();
+        nodeFile = root.resolve(name + ".properties");
+    }
+
+    /** Replaces an address in the node file. The next start uses all of that file. */
+    void editNodeFile(String before, String after) throws IOException {
+        Files.write(
+                nodeFile,
+                NodeFile.toProperties(node).entrySet().stream()
+                        .map(line -> line.toString().replace(before, after))
+                        .toList());
+        node = SavedFile.node(nodeFile, Map.of()).orThrow();
     }
 
     void start() throws IOException {
@@ -50,6 +65,7 @@ final class PairMember implements SplitListener {
                         new NoArbiter(),
                         () -> true,
                         Optional::empty));
+        peering.followAddresses(new NodeFileAddresses(nodeFile, Map.of()));
         peering.start();
         leases.start();
     }

@@ -259,6 +259,6 @@ public record Instances(
     }
 
     Optional<Member> member(NodeName name) {
-        return node.members().stream().filter(m -> m.name().equals(name)).findFirst();
+        return peering.node().members().stream().filter(m -> m.name().equals(name)).findFirst();
     }
 }

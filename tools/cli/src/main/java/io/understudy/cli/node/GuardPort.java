@@ -1,5 +1,6 @@
 package io.understudy.cli.node;
 
+import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.casting.CastingFile;
 import io.understudy.cluster.membership.MembershipFile;
 import io.understudy.cluster.peer.PeerServer;
@@ -35,6 +36,7 @@ final class GuardPort {
                 new PeerServer(setup.node(), setup.node().guardPort(), Secret.load(setup.secret()));
         MembershipFile membership = new MembershipFile(setup.data());
         server.reloadMembersBy(() -> membership.override(setup.node()));
+        server.allowMoves(new NodeFileAddresses(setup.file(), System.getenv())::contains);
         String name = setup.node().name().value();
         server.handle("/guard", request -> answer(name, guard));
         server.handle(
