@@ -108,10 +108,18 @@ final class BareHosts implements AutoCloseable {
     void bootNewServers() throws IOException {
         destroyServers();
         for (String node : Layout.NODES) {
-            Path disks = Files.createTempDirectory(directory, node + "-");
-            booted.put(node, BootedHost.create(node, lab, disks));
-            server(node).powerOn();
+            bootNewServer(node);
         }
+    }
+
+    /** Boots one empty server. One that had its name and address is destroyed first. */
+    void bootNewServer(String node) throws IOException {
+        if (booted.containsKey(node)) {
+            booted.remove(node).close();
+        }
+        Path disks = Files.createTempDirectory(directory, node + "-");
+        booted.put(node, BootedHost.create(node, lab, disks));
+        server(node).powerOn();
     }
 
     private void destroyServers() throws IOException {

@@ -1,5 +1,6 @@
 package io.understudy.cli.remote;
 
+import java.nio.file.Files;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
@@ -59,7 +60,7 @@ public final class NodeOptions {
                 url != null ? url : console.environment().getOrDefault("UNDERSTUDY_URL", "");
         if (wanted.isEmpty()) {
             if (known.preferred().isEmpty()) {
-                throw console.failure(ExitCode.UNREACHABLE, "client.no-node");
+                throw console.failure(ExitCode.UNREACHABLE, noNodeKey());
             }
             return withToken(known.preferred(), console);
         }
@@ -79,6 +80,12 @@ public final class NodeOptions {
                                                 console.failure(
                                                         ExitCode.FAILED, "client.no-token", base));
         return List.of(new Endpoints.Entry(base, token));
+    }
+
+    /** An installed release is set up or joined; only in a checkout is a node started by hand. */
+    private static String noNodeKey() {
+        Path installation = Path.of(System.getProperty("understudy.installation", ""));
+        return Files.exists(installation.resolve("BUILD")) ? "client.not-set-up" : "client.no-node";
     }
 
     /** A node's HTTPS has the address of its HTTP, and another port. */

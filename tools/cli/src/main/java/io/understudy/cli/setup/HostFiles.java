@@ -101,6 +101,11 @@ final class HostFiles {
         }
     }
 
+    /** Returns whether this host has systemd, and this user may add a unit. */
+    static boolean canStart() {
+        return Files.isDirectory(SYSTEMD) && Files.isWritable(UNITS);
+    }
+
     /**
      * Has systemd start the member, now and at each boot. Where that cannot be had the command to
      * type is shown.
@@ -110,7 +115,7 @@ final class HostFiles {
      */
     boolean start(Role role, Path nodeFile, boolean wanted) {
         String kind = role == Role.WITNESS ? "witness" : "node";
-        if (!wanted || !Files.isDirectory(SYSTEMD) || !Files.isWritable(UNITS)) {
+        if (!wanted || !canStart()) {
             console.say("setup.by-hand", kind, nodeFile);
             return false;
         }

@@ -1,5 +1,10 @@
 package io.understudy.cli.setup;
 
+import java.util.Map;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.cli.remote.RestPath;
+import io.understudy.cli.remote.Endpoints;
+import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.NodeSetup;
@@ -33,6 +38,9 @@ public final class InviteCommand implements Callable<Integer> {
             defaultValue = "/etc/understudy/node.properties")
     private Path config;
 
+    @Option(names = "--recover")
+    private boolean recover;
+
     public InviteCommand(Console console) {
         this.console = console;
     }
@@ -53,11 +61,43 @@ public final class InviteCommand implements Callable<Integer> {
         }
         try {
             byte[] secret = SavedText.secret(Files.readAllBytes(setup.secret()));
-            Welcoming.run(console, self, seats, new String(secret, StandardCharsets.UTF_8));
+            boolean wasRemoved = recover && prepareReplacement(setup);
+            Welcoming.run(
+                    console,
+                    self,
+                    seats,
+                    new String(secret, StandardCharsets.UTF_8),
+                    recover ? " --recover" : "");
             console.say("setup.all", "understudy status");
+            if (wasRemoved && !seats.get(0).role().equals("witness")) {
+                console.say("invite.pair", names.get(0));
+            }
             return ExitCode.DONE;
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "invite.secret", setup.secret(), e);
         }
+    }
+
+    /** Checks that the member is lost, and admits it if it was removed. Returns whether it was. */
+    private boolean prepareReplacement(NodeSetup setup) {
+        if (names.size() != 1) {
+            throw console.failure(ExitCode.USAGE, "invite.which");
+        }
+        String name = names.get(0);
+        Endpoints.Entry own = new Endpoints.Entry(setup.url(), setup.data().resolve("token"));
+        NodeClient client = new NodeClient(List.of(own), console);
+        for (JsonNode member : client.get("/api/v1/cluster").path("members")) {
+            if (!member.path("name").asText().equals(name)) {
+                continue;
+            }
+            if (member.path("contact").asText().equals("HEARD")) {
+                throw console.failure(ExitCode.FAILED, "invite.online", name);
+            }
+            if (member.path("removed").asBoolean()) {
+                client.post(RestPath.ofMember(name) + "/admit", Map.of());
+                return true;
+            }
+        }
+        return false;
     }
 }

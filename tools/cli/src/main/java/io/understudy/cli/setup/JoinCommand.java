@@ -1,5 +1,8 @@
 package io.understudy.cli.setup;
 
+import io.understudy.cluster.member.MemberDisk;
+import io.understudy.cli.node.DataDirectory;
+import io.understudy.cli.node.NodeSetup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.Distribution;
@@ -56,7 +59,7 @@ public final class JoinCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         HostFiles files = new HostFiles(console, directory);
         files.mustBeNew();
         JoinCode meant =
@@ -74,18 +77,22 @@ public final class JoinCommand implements Callable<Integer> {
             ArbiterSetup protection = new ArbiterSetup(console, self);
             // The seat stays free if this fails, so the same code works again.
             protection.check();
-            boolean complete =
-                    RestoredHost.receive(console, told, directory.resolve(self.dataDirectory()));
+            Path data = directory.resolve(self.dataDirectory());
+            boolean complete = RestoredHost.receive(console, told, data);
+            boolean start = !noStart && complete && HostFiles.canStart();
+            if (recover && start) {
+                markAsReplacement(self, data);
+            }
             Path file = files.write(self.role(), NodeFile.toProperties(self), told.secret());
             console.say("join.done", seat.name(), joining.cluster());
             tell(joining, seat);
             protection.describe();
             protection.showDrill(file);
-            if (recover) {
+            if (recover && !start) {
                 console.say(
                         "join.recover", seat.role().equals("witness") ? "witness" : "node", file);
-            } else {
-                files.start(self.role(), file, !noStart && complete);
+            } else if (files.start(self.role(), file, start) && recover) {
+                awaitNode(NodeSetup.read(file, null, console));
             }
             return ExitCode.DONE;
         } catch (MemberTls.StrangerException e) {
@@ -93,6 +100,29 @@ public final class JoinCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw console.failure(ExitCode.UNREACHABLE, "join.none", said(host), e);
         }
+    }
+
+    /** Stores what {@code node --recover} would, so that the unit needs no option. */
+    private void markAsReplacement(NodeConfiguration self, Path data) {
+        try (DataDirectory opened =
+                DataDirectory.open(data.toAbsolutePath(), self.name(), console)) {
+            if (!MemberDisk.open(opened.path()).recover()) {
+                console.say("admission.whole", self.name(), data);
+            }
+        } catch (IOException e) {
+            throw console.failure(ExitCode.FAILED, "data.unusable", data, e);
+        }
+    }
+
+    /** The operator's next command, such as {@code pair}, needs the node to be online. */
+    private void awaitNode(NodeSetup setup) throws InterruptedException {
+        if (setup.node().role() == NodeConfiguration.Role.WITNESS) {
+            return;
+        }
+        if (!Meeting.await(setup.url())) {
+            throw console.failure(ExitCode.IN_PROGRESS, "join.not-online", setup.node().name());
+        }
+        console.say("join.online", setup.node().name());
     }
 
     /** On a busy host the first try may take longer than the other end waits; the next is quick. */

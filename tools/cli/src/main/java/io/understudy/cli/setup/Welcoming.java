@@ -33,6 +33,16 @@ final class Welcoming {
      * @throws io.understudy.cli.Failure if somebody has not come within the hour
      */
     static void run(Console console, NodeConfiguration self, List<OpenSeat> seats, String secret) {
+        run(console, self, seats, secret, "");
+    }
+
+    /** As above; {@code options} are added to the command that is shown. */
+    static void run(
+            Console console,
+            NodeConfiguration self,
+            List<OpenSeat> seats,
+            String secret,
+            String options) {
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);
         IpAddress address = IpAddress.parse(self.address()).orElseThrow();
@@ -52,7 +62,7 @@ final class Welcoming {
                         secret,
                         System::nanoTime)) {
             restore.ifPresent(record -> invitation.offerFiles(record::filesFor));
-            console.say("setup.code", names(seats), JoinDoor.line(code, self));
+            console.say("setup.code", names(seats), JoinDoor.line(code, self) + options);
             List<OpenSeat> left =
                     invitation.await(
                             HOUR,
