@@ -48,6 +48,7 @@ fi
 /usr/bin/understudy
 /usr/lib/understudy
 /usr/lib/systemd/system/understudy-*.service
+/usr/lib/firewalld/services/understudy.xml
 /usr/share/bash-completion/completions/understudy
 %doc /usr/share/man/man1/understudy.1.gz
 %doc /usr/share/doc/@NAME@

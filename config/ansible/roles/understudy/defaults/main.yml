@@ -5,3 +5,4 @@ understudy_address: "{{ ansible_facts.default_ipv4.address }}"
 understudy_cluster: campus
 understudy_setup_options: []
 understudy_services: {}
+understudy_firewalld: false

@@ -20,6 +20,12 @@
 - name: Install the package
   ansible.builtin.import_tasks: install.yml
 
+- name: Open the ports in firewalld
+  ansible.builtin.include_tasks: firewalld.yml
+  when:
+    - understudy_firewalld | bool
+    - not ansible_check_mode
+
 - name: Look for the node file
   ansible.builtin.stat:
     path: /etc/understudy/{{ understudy_kind }}.properties

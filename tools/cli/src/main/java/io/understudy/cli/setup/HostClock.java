@@ -4,8 +4,6 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.text.Durations;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -96,24 +94,7 @@ final class HostClock {
     }
 
     private Optional<String> service() {
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(processes, "[0-9]*")) {
-            for (Path process : all) {
-                String service = SERVICES.get(name(process));
-                if (service != null) {
-                    return Optional.of(service);
-                }
-            }
-            return Optional.empty();
-        } catch (IOException unseen) {
-            return Optional.empty();
-        }
-    }
-
-    private static String name(Path process) {
-        try {
-            return Files.readString(process.resolve("comm")).strip();
-        } catch (IOException ended) {
-            return "";
-        }
+        return new HostProcesses(processes)
+                .names().stream().filter(SERVICES::containsKey).map(SERVICES::get).findFirst();
     }
 }

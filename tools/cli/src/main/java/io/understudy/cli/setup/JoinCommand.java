@@ -67,6 +67,7 @@ public final class JoinCommand implements Callable<Integer> {
                         .orElseThrow(() -> console.failure(ExitCode.USAGE, "join.mistyped"));
         InetSocketAddress host = host(meant);
         new HostClock(console).tell(timeServer);
+        new HostFirewall(console).advise();
         try (Joining joining = knock(host, meant)) {
             OpenSeat seat = seat(joining.seats());
             if (!seat.role().equals("witness")) {

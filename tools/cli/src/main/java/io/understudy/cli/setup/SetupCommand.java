@@ -90,6 +90,7 @@ public final class SetupCommand implements Callable<Integer> {
         boolean ask = !yes && console.terminal();
         Interview interview = new Interview(console, ask ? Optional.of(typed) : Optional.empty());
         new HostClock(console).tell(timeServer);
+        new HostFirewall(console).advise();
         if (ask) {
             console.say("setup.begin");
         }
