@@ -1,5 +1,9 @@
 package io.understudy.node;
 
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executors;
+import io.understudy.host.thread.Pools;
+import io.understudy.node.instance.HostHealth;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
@@ -67,6 +71,9 @@ record HostSubsystem(
                         executors.workers(),
                         context.nanos());
         ServedRecord served = new ServedRecord(context.data().resolve("served"));
+        ScheduledExecutorService healthThread =
+                Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-host-health"));
+        resources.add(healthThread::shutdownNow);
         Instances instances =
                 new Instances(
                         node,
@@ -87,7 +94,8 @@ record HostSubsystem(
                                 cluster.client(),
                                 events::filesSetAside,
                                 context.wall(),
-                                context.nanos()));
+                                context.nanos()),
+                        HostHealth.start(spawner, healthThread));
         return new HostSubsystem(guard, addresses, served, instances);
     }
 

@@ -243,7 +243,7 @@ public final class RememberingNode
                 groups,
                 null,
                 casting,
-                Protections.of("alpha", casting, List.of()));
+                Protections.of("alpha", casting, List.of(), false));
     }
 
     @Override

@@ -61,6 +61,7 @@ final class HeadlineValues {
                             values.put("command", String.valueOf(change.command()));
                         });
         o.unsteady().ifPresent(s -> values.put("times", String.valueOf(o.endings(s.name()))));
+        HostSituations.disabledService(o).ifPresent(name -> values.put("disabled", name));
         values.put("versions", versions(o));
         values.put(
                 "nodes",

@@ -251,10 +251,22 @@ public final class Headlines {
                             .since("NODE_STARTED")
                             .why("why.versions")
                             .next("next.version-skew"),
+                    ofServices("java-updated", WARN, HostSituations::javaUpdated)
+                            .next(o -> o.alone() ? "next.java-updated-alone" : "next.java-updated"),
+                    new HeadlineRow(
+                                    "service-disabled",
+                                    GOOD,
+                                    o -> HostSituations.disabledService(o).isPresent())
+                            .why("why.service-disabled")
+                            .next("next.service-disabled"),
                     new HeadlineRow("stand-alone", GOOD, Observed::alone)
                             .since("UNPAIRED")
                             .why("why.stand-alone")
-                            .next("advice.stand-alone"),
+                            .next(
+                                    o ->
+                                            HostSituations.isPeerRemoved(o)
+                                                    ? "next.add-node"
+                                                    : "advice.stand-alone"),
                     new HeadlineRow(
                                     "fallback-soon",
                                     AWAY,
@@ -381,7 +393,10 @@ public final class Headlines {
     }
 
     private static boolean isVoterDown(Observed o) {
-        return !o.view().redundant() && !isJoining(o) && !isRestarted(o);
+        return !o.view().redundant()
+                && !isJoining(o)
+                && !isRestarted(o)
+                && !HostSituations.isPeerRemoved(o);
     }
 
     /** A standby that restarts or is being rebuilt lacks data too, but has its own row. */
@@ -434,6 +449,9 @@ public final class Headlines {
 
     private static String moved(Observed o) {
         String key = "moved." + o.instance().reason();
+        if (key.equals("moved.NORMAL") && !isMoving(o)) {
+            return "why.stayed-on-backup";
+        }
         return Sentences.has(key) ? key : "why.unknown";
     }
 

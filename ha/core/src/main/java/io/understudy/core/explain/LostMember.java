@@ -20,7 +20,8 @@ record LostMember(ClusterView.Member member) {
 
     /** Whether its server is being started again, so that it comes back without a person. */
     boolean isRestarted() {
-        return List.of("RESTARTING", "HUNG").contains(String.valueOf(member.loss()));
+        return !member.removed()
+                && List.of("RESTARTING", "HUNG").contains(String.valueOf(member.loss()));
     }
 
     /** Whether its host answers and its server is stuck, so that starting it changes nothing. */
@@ -35,7 +36,9 @@ record LostMember(ClusterView.Member member) {
 
     /** Returns the key of the sentence that says how it was lost. */
     String how() {
-        return "loss." + Optional.ofNullable(member.loss()).orElse(member.contact());
+        return member.removed()
+                ? "loss.REMOVED"
+                : "loss." + Optional.ofNullable(member.loss()).orElse(member.contact());
     }
 
     /** Returns the key of what brings it back. */
@@ -43,6 +46,7 @@ record LostMember(ClusterView.Member member) {
         return switch (how()) {
             case "loss.RESTARTING", "loss.HUNG" -> "next.restarted";
             case "loss.LATE", "loss.HANGING" -> "next.restart-member";
+            case "loss.REMOVED" -> "next.replace-member";
             case "loss.SILENT" -> "next.look-at-host";
             default -> "next.start-member";
         };

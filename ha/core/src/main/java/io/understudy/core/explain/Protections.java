@@ -18,24 +18,26 @@ public final class Protections {
      *
      * @param casting null with a witness
      * @param splits IDs of the splits that no operator has dropped
+     * @param peerRemoved whether an operator has removed the other one of two servers
      */
-    public static ProtectionView of(String node, CastingView casting, List<String> splits) {
+    public static ProtectionView of(
+            String node, CastingView casting, List<String> splits, boolean peerRemoved) {
         List<Sentence> warnings = new ArrayList<>();
         splits.forEach(id -> warnings.add(Sentences.of("casting.split", "split", id)));
         String arbiter = "WITNESS";
         if (casting != null) {
             arbiter = casting.paired() ? casting.arbiter() : casting.configured();
-            warnings.addAll(warnings(node, casting));
+            warnings.addAll(warnings(node, casting, peerRemoved));
         }
         ProtectionView plain = ofArbiter(arbiter);
         return new ProtectionView(plain.by(), plain.risk(), warnings, splits);
     }
 
-    private static List<Sentence> warnings(String node, CastingView casting) {
+    private static List<Sentence> warnings(String node, CastingView casting, boolean peerRemoved) {
         List<String> warnings = new ArrayList<>();
         boolean peerAnswers = casting.peerConfigured() != null;
         if (casting.alone() && !peerAnswers) {
-            warnings.add("casting.one-disk");
+            warnings.add(peerRemoved ? "casting.peer-removed" : "casting.one-disk");
         }
         if (!casting.alone() && !peerAnswers) {
             warnings.add(casting.paired() ? "casting.waiting" : "casting.never-paired");

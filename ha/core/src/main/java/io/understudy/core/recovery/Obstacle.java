@@ -24,6 +24,8 @@ public enum Obstacle {
     VOLUME_FAILED,
     /** The addresses lack something here: an interface, a guard, a permission. */
     ADDRESS_FAILED,
+    /** This node cannot start processes. */
+    PROCESS_FAILED,
     /** Stopped on purpose; an operator may say failover. */
     PARKED,
     /** Held for maintenance, and it is not this node's turn. */
@@ -51,9 +53,13 @@ public enum Obstacle {
 
     /**
      * Returns the obstacle that a failed service of a standby is. Nothing else is meant to run on a
-     * standby than what watches volumes and addresses, so nothing else can have failed there.
+     * standby than the checks of its host, so nothing else can have failed there.
      */
     public static Obstacle ofFailed(String service) {
-        return service.equals(ServiceFacts.ADDRESSES) ? ADDRESS_FAILED : VOLUME_FAILED;
+        return switch (service) {
+            case ServiceFacts.ADDRESSES -> ADDRESS_FAILED;
+            case ServiceFacts.PROCESSES -> PROCESS_FAILED;
+            default -> VOLUME_FAILED;
+        };
     }
 }

@@ -31,6 +31,12 @@ public record ServiceFacts(
     /** The name of what watches whether the addresses can come here; no service can have it. */
     public static final String ADDRESSES = "address:host";
 
+    /** The name of the check that this node can start processes; no service can have it. */
+    public static final String PROCESSES = "process:host";
+
+    /** The name of the check that this node runs the installed Java; no service can have it. */
+    public static final String JAVA = "java:host";
+
     /** Refuses nulls. */
     public ServiceFacts {
         Objects.requireNonNull(name, "name");

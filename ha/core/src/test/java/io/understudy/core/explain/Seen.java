@@ -44,6 +44,7 @@ final class Seen {
     private List<String> inSync = List.of("alpha", "beta");
     private final List<ClusterView.Waiting> waiting = new ArrayList<>();
     private final Set<String> onBoth = new HashSet<>();
+    private final Set<String> removed = new HashSet<>();
     private boolean asynchronous;
     private boolean cold;
     private String withoutStandby;
@@ -86,6 +87,35 @@ final class Seen {
     /** How a member was lost: a {@link io.understudy.core.peer.Loss}. */
     Seen how(String node, String loss) {
         losses.put(node, loss);
+        return this;
+    }
+
+    Seen removed(String node) {
+        removed.add(node);
+        return lost(node, "GONE");
+    }
+
+    /** Adds one of a node's own checks. */
+    Seen hostCheck(String name, String node, String condition, String problem) {
+        services.add(service(name, node, condition.equals("FAILED"), null, condition, problem));
+        return this;
+    }
+
+    Seen database(String name) {
+        databases.add(
+                new ClusterView.Database(
+                        name,
+                        "postgresql",
+                        active,
+                        "PRIMARY",
+                        "SYNCHRONOUS",
+                        true,
+                        null,
+                        null,
+                        null,
+                        "",
+                        null,
+                        null));
         return this;
     }
 
@@ -439,7 +469,11 @@ final class Seen {
                         List.of(group),
                         null,
                         casting,
-                        Protections.of(alpha.equals("SELF") ? "alpha" : "beta", casting, splits));
+                        Protections.of(
+                                alpha.equals("SELF") ? "alpha" : "beta",
+                                casting,
+                                splits,
+                                removed.contains("beta")));
         List<NodeWord> words = Stream.of(parts).map(this::word).toList();
         Headline headline =
                 Headlines.of(
@@ -491,7 +525,7 @@ final class Seen {
                 votes,
                 votes ? version : null,
                 true,
-                false,
+                removed.contains(name),
                 List.of(),
                 losses.get(name),
                 null);

@@ -214,6 +214,7 @@ public final class InstanceParts implements AutoCloseable {
         all.addAll(onBoth.facts());
         all.addAll(volumes.facts());
         all.addAll(addresses.facts());
+        all.addAll(made.health().facts(coming.isPresent()));
         return all;
     }
 

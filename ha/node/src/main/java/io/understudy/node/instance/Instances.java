@@ -72,7 +72,8 @@ public record Instances(
         Runnable addressesCame,
         HookRunner.Listener hooks,
         ServedRecord served,
-        FileReplication files) {
+        FileReplication files,
+        HostHealth health) {
 
     /** Returns by which settings this node decides about an instance. */
     public static Settings settings(

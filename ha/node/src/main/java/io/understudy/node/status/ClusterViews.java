@@ -86,6 +86,8 @@ public record ClusterViews(
         for (GroupConfiguration group : groups) {
             group.instances().forEach(i -> sightings.put(i.name().value(), sight(i, voters, vote)));
         }
+        boolean peerRemoved =
+                vote != null && peering.removals().of(NodeName.of(vote.peer())).isPresent();
         ClusterView view =
                 new ClusterView(
                         node.clusterName(),
@@ -99,7 +101,7 @@ public record ClusterViews(
                         groups.stream().map(g -> group(g, sightings)).toList(),
                         null,
                         vote,
-                        Protections.of(node.name().value(), vote, splits.get()));
+                        Protections.of(node.name().value(), vote, splits.get(), peerRemoved));
         return view.with(
                 (group, instance) ->
                         instance.with(

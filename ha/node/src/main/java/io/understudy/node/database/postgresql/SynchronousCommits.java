@@ -48,8 +48,11 @@ record SynchronousCommits(
             throws DatabaseException, SQLException, IOException, InterruptedException {
         if (own.run(ANSWER, SynchronousCommits::mode) == ReplicationMode.ASYNCHRONOUS) {
             settings.writePrimary(ReplicationMode.ASYNCHRONOUS);
-            server.reload();
+        } else {
+            // The same node may have another address.
+            settings.writeClients();
         }
+        server.reload();
         Optional<Member> partner = place.peer();
         if (partner.isPresent()) {
             Slot.keep(own, partner.get(), ANSWER);
