@@ -50,6 +50,7 @@ final class SettingCatalog {
                     .add("directory.ntlm-auth", Kind.COMMAND)
                     .section("proxy")
                     .add("radius.proxy-file", Kind.CONFIGURATION_FILE)
+                    .add("radius.federation-clients", Kind.TEXT)
                     .add("radsec.port", Kind.NUMBER)
                     .add("radsec.certificate-file", Kind.CERTIFICATES)
                     .add("radsec.certificate-key-file", Kind.PRIVATE_KEY)

@@ -1,5 +1,7 @@
 package io.understudy.aaa.packet;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -33,6 +35,30 @@ public record AddressRange(byte[] first, int prefix) {
         return prefix > bits
                 ? Optional.empty()
                 : Optional.of(new AddressRange(cut(address, prefix), prefix));
+    }
+
+    /**
+     * Reads a setting's addresses and networks, separated by commas.
+     *
+     * @throws IllegalArgumentException if one is neither; the message names the setting
+     */
+    public static List<AddressRange> list(String key, String text) {
+        List<AddressRange> ranges = new ArrayList<>();
+        for (String word : text.split(",", -1)) {
+            ranges.add(
+                    read(word)
+                            .orElseThrow(
+                                    () ->
+                                            new IllegalArgumentException(
+                                                    "%s: '%s' is no address or network; write a list like 192.0.2.1, 10.0.8.0/24"
+                                                            .formatted(key, word.strip()))));
+        }
+        return List.copyOf(ranges);
+    }
+
+    /** Returns whether an address is in this range. */
+    public boolean contains(InetAddress address) {
+        return Arrays.equals(first, cut(address.getAddress(), prefix));
     }
 
     /** Returns the bytes of an address; none if the text is a name, which nobody is asked for. */

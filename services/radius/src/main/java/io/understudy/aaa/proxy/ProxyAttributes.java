@@ -23,11 +23,11 @@ import java.util.Set;
  */
 final class ProxyAttributes {
 
-    private static final int CLASS = 25;
-    private static final int SESSION_TIMEOUT = 27;
-    private static final int PROMPT = 76;
-    private static final int CHARGEABLE_USER_IDENTITY = 89;
-    private static final int EAP_KEY_NAME = 102;
+    static final int CLASS = 25;
+    static final int SESSION_TIMEOUT = 27;
+    static final int PROMPT = 76;
+    static final int CHARGEABLE_USER_IDENTITY = 89;
+    static final int EAP_KEY_NAME = 102;
     private static final int OPERATOR_NAME = 126;
     private static final String REALM_NAMESPACE = "1";
     private static final int TAG_LENGTH = 6;
@@ -60,7 +60,8 @@ final class ProxyAttributes {
                         Attribute.of(
                                 Attribute.STATE,
                                 Arrays.copyOfRange(one.value(), TAG_LENGTH, one.value().length)));
-            } else if (!is(one, Attribute.MESSAGE_AUTHENTICATOR)) {
+            } else if (!is(one, Attribute.MESSAGE_AUTHENTICATOR)
+                    && route.filter().map(filter -> filter.allows(one)).orElse(true)) {
                 result.add(one);
             }
         }
@@ -68,7 +69,7 @@ final class ProxyAttributes {
                 && request.first(Attribute.CHAP_CHALLENGE).isEmpty()) {
             result.add(Attribute.of(Attribute.CHAP_CHALLENGE, request.authenticator()));
         }
-        if (operator.isPresent() && request.first(OPERATOR_NAME).isEmpty()) {
+        if (operator.isPresent() && result.stream().noneMatch(one -> is(one, OPERATOR_NAME))) {
             result.add(RadiusRequests.text(OPERATOR_NAME, REALM_NAMESPACE + operator.get()));
         }
         return result;

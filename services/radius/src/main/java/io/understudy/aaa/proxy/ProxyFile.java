@@ -1,5 +1,6 @@
 package io.understudy.aaa.proxy;
 
+import io.understudy.aaa.packet.Dictionary;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -34,24 +35,29 @@ public final class ProxyFile {
 
     private final Path file;
     private final boolean radSec;
+    private final boolean federated;
 
-    private ProxyFile(Path file, boolean radSec) {
+    private ProxyFile(Path file, boolean radSec, boolean federated) {
         this.file = file;
         this.radSec = radSec;
+        this.federated = federated;
     }
 
     /**
      * @param ownRealms the value of radius.realms; these are local too
      * @param radSec whether certificates for RadSec are configured
+     * @param federated whether radius.federation-clients is set, which makes "*" a federation
      * @throws IllegalArgumentException if the file is unreadable or wrong; the message says where
      */
-    public static ProxySettings read(Path file, Set<String> ownRealms, boolean radSec) {
+    public static ProxySettings read(
+            Path file, Set<String> ownRealms, boolean radSec, boolean federated) {
         try {
             JsonNode root =
                     new ObjectMapper(new YAMLFactory())
                             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
                             .readTree(text(file));
-            return new ProxyFile(file, radSec).settings(new Section("the file", root), ownRealms);
+            return new ProxyFile(file, radSec, federated)
+                    .settings(new Section("the file", root), ownRealms);
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             throw new IllegalArgumentException(
@@ -82,11 +88,15 @@ public final class ProxyFile {
         Map<String, Server> servers = new HashMap<>();
         root.children("servers").forEach(section -> servers.put(section.name(), server(section)));
         Map<String, Route> routes = new HashMap<>();
+        List<String> warnings = new ArrayList<>();
         for (Section section : root.children("realms")) {
             Route route = route(section, servers);
             section.require(
                     !local.contains(route.realm()), "is also a local realm: remove one of the two");
             section.require(routes.put(route.realm(), route) == null, "is listed twice");
+            if (!federated && section.flag("federation", route.realm().equals("*"))) {
+                warnings.add(unmarkedFederation(route));
+            }
         }
         Optional<String> operator = root.text("operator-name");
         root.require(
@@ -97,7 +107,21 @@ public final class ProxyFile {
                                                 && name.getBytes(StandardCharsets.UTF_8).length
                                                         <= MAX_DOMAIN),
                 "needs an operator-name like example.edu");
-        return new ProxySettings(Map.copyOf(routes), Set.copyOf(local), operator);
+        return new ProxySettings(
+                Map.copyOf(routes), Set.copyOf(local), operator, List.copyOf(warnings));
+    }
+
+    private String unmarkedFederation(Route route) {
+        return ("%s: if the realm %s leads to a federation such as eduroam, local data leaves this site:"
+                        + " its proxies get the real names and local rights of roaming users%s."
+                        + " Set %s to their addresses, or to none; or give the realm federation: false")
+                .formatted(
+                        file,
+                        route.realm(),
+                        route.filter().isEmpty()
+                                ? ", and all attributes of visitors' requests"
+                                : "",
+                        FederationClients.KEY);
     }
 
     private Server server(Section section) {
@@ -142,8 +166,15 @@ public final class ProxyFile {
                 section.flag("require-message-authenticator", false));
     }
 
-    private static Route route(Section section, Map<String, Server> servers) {
-        section.allow("servers", "strip-realm", "group", "trust-replies", "accounting");
+    private Route route(Section section, Map<String, Server> servers) {
+        section.allow(
+                "servers",
+                "strip-realm",
+                "group",
+                "trust-replies",
+                "federation",
+                "accounting",
+                "request-attributes");
         String realm = section.name().toLowerCase(Locale.ROOT);
         section.require(
                 realm.equals("*") || ProxySettings.isRealm(realm.replaceFirst("^\\*\\.", "")),
@@ -152,13 +183,33 @@ public final class ProxyFile {
         section.require(
                 !names.isEmpty() && servers.keySet().containsAll(names),
                 "needs servers from " + new TreeSet<>(servers.keySet()));
+        boolean federation = section.flag("federation", federated && realm.equals("*"));
         return new Route(
                 realm,
                 names.stream().distinct().map(servers::get).toList(),
                 section.flag("strip-realm", false),
                 section.text("group"),
                 section.flag("trust-replies", false),
-                section.flag("accounting", true));
+                section.flag("accounting", !federation),
+                filter(section, federation));
+    }
+
+    private static Optional<RequestFilter> filter(Section section, boolean federation) {
+        boolean listed = section.node().has("request-attributes");
+        if (!listed && !federation) {
+            return Optional.empty();
+        }
+        List<Dictionary.Entry> entries = new ArrayList<>();
+        for (String name : listed ? section.list("request-attributes") : RequestFilter.FEDERATION) {
+            Optional<Dictionary.Entry> entry = Dictionary.named(name);
+            section.require(
+                    entry.isPresent(),
+                    "has the unknown attribute "
+                            + name
+                            + " in request-attributes; correct it, or give its number, like Attr-26.9.1");
+            entries.add(entry.orElseThrow());
+        }
+        return Optional.of(new RequestFilter(List.copyOf(entries)));
     }
 
     /** A YAML mapping, with its name for error messages. */

@@ -13,9 +13,13 @@ import java.util.Set;
  * @param routes by {@code example.org}, {@code *.example.org} or {@code *}
  * @param localRealms no wildcard forwards these, or the realms below them
  * @param operatorName this site's domain for Operator-Name (RFC 5580)
+ * @param warnings what an administrator should change
  */
 public record ProxySettings(
-        Map<String, Route> routes, Set<String> localRealms, Optional<String> operatorName) {
+        Map<String, Route> routes,
+        Set<String> localRealms,
+        Optional<String> operatorName,
+        List<String> warnings) {
 
     /**
      * A home server.
@@ -39,6 +43,7 @@ public record ProxySettings(
      * @param servers in order of preference
      * @param group the local group whose rules apply to its users
      * @param trustReplies whether the home server may set VLANs, filters and privileges
+     * @param filter empty if all attributes of a request are forwarded
      */
     record Route(
             String realm,
@@ -46,7 +51,8 @@ public record ProxySettings(
             boolean stripRealm,
             Optional<String> group,
             boolean trustReplies,
-            boolean accounting) {}
+            boolean accounting,
+            Optional<RequestFilter> filter) {}
 
     /** Returns the most specific route for a user name; empty if the user is local. */
     Optional<Route> route(String user) {

@@ -1,5 +1,7 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.proxy.FederationClients;
+import java.util.List;
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.drop.DropReason;
 import io.understudy.aaa.drop.Drops;
@@ -31,6 +33,7 @@ final class LoginDesk extends Desk {
     private final Optional<Tunnels> tunnels;
     private final PasswordMethods eapMethods;
     private final Optional<RealmProxy> proxy;
+    private final FederationClients federation;
 
     /**
      * @param slow checks passwords that take long, so that others need not wait; refuses when it
@@ -47,7 +50,8 @@ final class LoginDesk extends Desk {
             ExecutorService slow,
             Optional<Tunnels> tunnels,
             PasswordMethods eapMethods,
-            Optional<RealmProxy> proxy) {
+            Optional<RealmProxy> proxy,
+            FederationClients federation) {
         super(policies, drops, mostOfOne, contacts);
         this.judge = judge;
         this.signers = signers;
@@ -55,6 +59,7 @@ final class LoginDesk extends Desk {
         this.tunnels = tunnels;
         this.eapMethods = eapMethods;
         this.proxy = proxy;
+        this.federation = federation;
     }
 
     @Override
@@ -97,7 +102,12 @@ final class LoginDesk extends Desk {
             return null;
         }
         if (tunnels.isPresent() && tunnels.get().isTheirs(call.packet())) {
-            return tunnels.get().pass(call.packet(), call.device(), call.from(), call::answer)
+            return tunnels.get()
+                            .pass(
+                                    call.packet(),
+                                    call.device(),
+                                    call.from(),
+                                    (code, attributes) -> answer(call, code, attributes))
                     ? null
                     : DropReason.BUSY;
         }
@@ -142,14 +152,23 @@ final class LoginDesk extends Desk {
         judge.judge(call, policy, verdict -> answer(call, verdict));
     }
 
-    private static void answer(RadiusCall call, LoginVerdict verdict) {
+    private void answer(RadiusCall call, LoginVerdict verdict) {
         switch (verdict.outcome()) {
-            case ACCEPTED -> call.answer(Packet.ACCESS_ACCEPT, verdict.answer());
-            case REFUSED -> call.answer(Packet.ACCESS_REJECT, verdict.answer());
-            case CHALLENGED -> call.answer(Packet.ACCESS_CHALLENGE, verdict.answer());
+            case ACCEPTED -> answer(call, Packet.ACCESS_ACCEPT, verdict.answer());
+            case REFUSED -> answer(call, Packet.ACCESS_REJECT, verdict.answer());
+            case CHALLENGED -> answer(call, Packet.ACCESS_CHALLENGE, verdict.answer());
             case UNKNOWN -> {
                 // Silence, so that the device asks the other server.
             }
         }
+    }
+
+    /** Every response to a login leaves through here, whatever its method. */
+    private void answer(RadiusCall call, int code, List<Attribute> attributes) {
+        call.answer(
+                code,
+                federation.contains(call.from().getAddress())
+                        ? FederationClients.shareable(call.packet(), code, attributes)
+                        : attributes);
     }
 }

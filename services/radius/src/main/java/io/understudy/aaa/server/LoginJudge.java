@@ -1,5 +1,8 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.proxy.FederationClients;
+import io.understudy.aaa.login.ChargeableIdentities;
+import io.understudy.aaa.policy.LoginTerms;
 import io.understudy.aaa.eap.EapRequest;
 import io.understudy.aaa.journal.LoginRecord;
 import io.understudy.aaa.login.LoginVerdict;
@@ -39,6 +42,8 @@ final class LoginJudge {
     private final Logins logins;
     private final Optional<SessionPlaces> places;
     private final Optional<TermsEnforcer> terms;
+    private final FederationClients federation;
+    private final ChargeableIdentities identities;
     private final Consumer<LoginRecord> record;
     private final Clock clock;
     private final String node;
@@ -50,6 +55,8 @@ final class LoginJudge {
             Logins logins,
             Optional<SessionPlaces> places,
             Optional<TermsEnforcer> terms,
+            FederationClients federation,
+            ChargeableIdentities identities,
             Consumer<LoginRecord> record,
             Clock clock,
             String node) {
@@ -57,6 +64,8 @@ final class LoginJudge {
         this.logins = logins;
         this.places = places;
         this.terms = terms;
+        this.federation = federation;
+        this.identities = identities;
         this.record = record;
         this.clock = clock;
         this.node = node;
@@ -146,9 +155,31 @@ final class LoginJudge {
         Consumer<LoginVerdict> admitted = decided -> assignAddress(login, decided, policy, done);
         checkQuotas(
                 login,
-                ReplySize.checked(verdict, login.packet()),
+                ReplySize.checked(
+                        withIdentity(login, forSite(login, verdict), policy), login.packet()),
                 policy,
                 decided -> limitSessions(login, decided, policy, admitted));
+    }
+
+    /** A user at another site gets an address there. */
+    private LoginVerdict forSite(Login login, LoginVerdict verdict) {
+        if (verdict.terms().pool().isEmpty() || !federation.contains(login.from().getAddress())) {
+            return verdict;
+        }
+        return new LoginVerdict(
+                verdict.outcome(),
+                verdict.why(),
+                verdict.rule(),
+                verdict.answer(),
+                verdict.limit(),
+                new LoginTerms(verdict.terms().quotas(), Optional.empty()));
+    }
+
+    private LoginVerdict withIdentity(Login login, LoginVerdict verdict, Policy policy) {
+        return verdict.outcome() == Outcome.ACCEPTED
+                        && ChargeableIdentities.isRequested(login.packet())
+                ? verdict.withUsual(identities.of(user(login, policy), login.packet()))
+                : verdict;
     }
 
     private void checkQuotas(

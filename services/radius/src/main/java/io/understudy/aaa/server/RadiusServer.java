@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.login.ChargeableIdentities;
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.change.OrderKeeper;
 import io.understudy.aaa.control.RadiusControl;
@@ -134,6 +135,7 @@ public final class RadiusServer implements MonitoredService {
                         "logins.log",
                         "message-authenticator",
                         "tunnels",
+                        ChargeableIdentities.OWN_KEY,
                         "last-policy"));
         Journal journal =
                 new Journal(PrivateFiles.directory(settings.data().resolve("journal")), JOURNAL);
@@ -195,7 +197,16 @@ public final class RadiusServer implements MonitoredService {
                         new SlowHashes(random),
                         () -> withoutTunnels(settings, opened.get()),
                         directory);
-        LoginJudge judge = new LoginJudge(logins, places, terms, record, clock, settings.node());
+        LoginJudge judge =
+                new LoginJudge(
+                        logins,
+                        places,
+                        terms,
+                        settings.federation(),
+                        new ChargeableIdentities(settings.keyFile(), settings.data(), random),
+                        record,
+                        clock,
+                        settings.node());
         Optional<RadSecTls> tls =
                 settings.radSec().isPresent()
                         ? Optional.of(new RadSecTls(settings.radSec().get(), clock))
@@ -204,6 +215,9 @@ public final class RadiusServer implements MonitoredService {
         Optional<RealmProxy> proxy =
                 settings.proxy().map(realms -> new RealmProxy(realms, tls, random, clock));
         proxy.ifPresent(open::push);
+        settings.proxy().stream()
+                .flatMap(realms -> realms.warnings().stream())
+                .forEach(line -> LOG.log(System.Logger.Level.WARNING, "{0}", line));
         EapLogins eap = new EapJudge(() -> policy, logins, judge, slow);
         Optional<Tunnels> tunnels = tunnels(settings, eap);
         tunnels.ifPresent(opened::set);
@@ -220,7 +234,8 @@ public final class RadiusServer implements MonitoredService {
                         slow,
                         tunnels,
                         new PasswordMethods(random, eap),
-                        proxy);
+                        proxy,
+                        settings.federation());
         desk.reportResponseTimes(metrics::countResponse);
         AccountingDesk accounting =
                 new AccountingDesk(

@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.proxy.FederationClients;
 import static io.understudy.part.settings.ListenPorts.Protocol.TCP;
 import static io.understudy.part.settings.ListenPorts.Protocol.UDP;
 
@@ -69,6 +70,7 @@ public record RadiusSettings(
         Optional<TunnelSettings> tunnels,
         Optional<RadSecSettings> radSec,
         Optional<ProxySettings> proxy,
+        FederationClients federation,
         Optional<DirectoryPlace> directory) {
 
     private static final String PROGRAM = "understudy-radius";
@@ -95,6 +97,7 @@ public record RadiusSettings(
                     "radius.certificate-key-file",
                     "radius.user-authority-file",
                     CRL_FILES,
+                    FederationClients.KEY,
                     SecretEncryption.KEY,
                     TACACS_PORT);
 
@@ -130,6 +133,8 @@ public record RadiusSettings(
                 RadSecSettings.read(
                         settings, port -> ports.reserve(RadSecSettings.PORT, TCP, listening, port));
         Realms realms = Realms.parse(settings.text(PolicyOptions.REALMS).orElse(""));
+        FederationClients federation =
+                FederationClients.parse(settings.text(FederationClients.KEY));
         return new RadiusSettings(
                 settings.node(hostName),
                 addresses,
@@ -158,7 +163,14 @@ public record RadiusSettings(
                 tunnels(settings),
                 radSec,
                 settings.path(ProxyFile.KEY)
-                        .map(path -> ProxyFile.read(path, realms.names(), radSec.isPresent())),
+                        .map(
+                                path ->
+                                        ProxyFile.read(
+                                                path,
+                                                realms.names(),
+                                                radSec.isPresent(),
+                                                federation.configured())),
+                federation,
                 DirectoryPlace.read(settings));
     }
 

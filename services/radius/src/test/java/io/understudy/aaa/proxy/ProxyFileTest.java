@@ -1,5 +1,7 @@
 package io.understudy.aaa.proxy;
 
+import java.util.stream.Stream;
+import io.understudy.aaa.packet.Dictionary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -44,13 +46,17 @@ class ProxyFileTest {
     @TempDir private Path directory;
 
     private ProxySettings read(String text) throws IOException {
+        return read(text, false);
+    }
+
+    private ProxySettings read(String text, boolean federated) throws IOException {
         Files.writeString(directory.resolve("secret"), "\ufeffshared\r\n");
         Path file =
                 Files.writeString(
                         directory.resolve("proxy.yaml"),
                         "\ufeff" + text.replace("\n", "\r\n"),
                         StandardCharsets.UTF_16LE);
-        return ProxyFile.read(file, Set.of("old.test"), false);
+        return ProxyFile.read(file, Set.of("old.test"), false, federated);
     }
 
     @ParameterizedTest
@@ -78,20 +84,74 @@ class ProxyFileTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'\"*\"', *, needs quotes", "servers: b, servers: c, needs servers from",
-                "CLINIC, campus.test, also a local realm", "CLINIC, MED.campus.test, listed twice",
-        "CLINIC, a*b, not a realm", "127.0.0.1, 127.0.0.1:1812, without a port",
-                "secret-file, secret, unknown key secret",
-                "file: secret, file: lost, lost is missing",
+        "'\"*\"', *, needs quotes",
+        "servers: b, servers: c, needs servers from",
+        "CLINIC, campus.test, also a local realm",
+        "CLINIC, MED.campus.test, listed twice",
+        "CLINIC, a*b, not a realm",
+        "127.0.0.1, 127.0.0.1:1812, without a port",
+        "secret-file, secret, unknown key secret",
+        "file: secret, file: lost, lost is missing",
         "secret-file: secret, radsec: true, set radsec.certificate-file",
-                "secret-file, 'port: 70000, secret-file', from 1 to 65535",
-                "servers: b, 'servers: b, accounting: maybe', true or false"
+        "secret-file, 'port: 70000, secret-file', from 1 to 65535",
+        "servers: b, 'servers: b, accounting: maybe', true or false",
+        "servers: b, 'servers: b, request-attributes: [Colour]', unknown attribute Colour"
     })
     void aMistakeIsNamed(String right, String wrong, String expected) {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> read(FILE.replace(right, wrong)))
                         .getMessage();
         assertTrue(message.contains("proxy.yaml") && message.contains(expected), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    false |                                    | true  | true  | all
+                    false | federation: false                  | false | true  | all
+                    true  | federation: false                  | false | true  | all
+                    true  |                                    | false | false | Calling-Station-Id
+                    false | federation: true                   | true  | false | Calling-Station-Id
+                    true  | accounting: true                   | false | true  | Calling-Station-Id
+                    true  | request-attributes: [cisco-avpair] | false | false | Cisco-AVPair
+                    """)
+    void aFederationGetsNoAccountingAndOnlyListedAttributes(
+            boolean federated, String key, boolean warned, boolean accounting, String forwarded)
+            throws IOException {
+        ProxySettings settings =
+                read(FILE.replace("[a, b]", "[a, b]" + (key == null ? "" : ", " + key)), federated);
+        List<String> needed = List.of("User-Name", "State", "Proxy-State", "Acct-Session-Id");
+        List<String> local =
+                List.of(
+                        "Calling-Station-Id",
+                        "Called-Station-Id",
+                        "NAS-Port-Id",
+                        "Tunnel-Private-Group-Id",
+                        "Cisco-AVPair");
+        List<String> all = Stream.concat(needed.stream(), local.stream()).toList();
+        Packet request =
+                new Packet(
+                        Packet.ACCESS_REQUEST,
+                        1,
+                        new byte[20],
+                        all.stream().map(name -> Dictionary.parse(name, "x")).toList());
+
+        assertEquals(warned, !settings.warnings().isEmpty());
+        assertEquals(accounting, settings.routes().get("*").accounting());
+        assertEquals(
+                forwarded.equals("all")
+                        ? all
+                        : Stream.concat(needed.stream(), Stream.of(forwarded)).toList(),
+                forwarded(request, settings.routes().get("*")));
+        assertEquals(all, forwarded(request, settings.routes().get("clinic")));
+    }
+
+    private static List<String> forwarded(Packet request, ProxySettings.Route route) {
+        return ProxyAttributes.ofRequest(request, route, Optional.empty()).stream()
+                .map(one -> Dictionary.find(one).orElseThrow().name())
+                .toList();
     }
 
     @Test

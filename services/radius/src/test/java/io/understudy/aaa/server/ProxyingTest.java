@@ -54,7 +54,7 @@ class ProxyingTest {
               misnamed: { host: 127.0.0.1, port: %5$d, radsec: true, certificate-name: other.test, timeout-seconds: 20 }
               self: { host: 127.0.0.1, port: %6$d, radsec: true, certificate-name: radius.test, timeout-seconds: 20 }
             realms:
-              udp.test: { servers: [udp], group: visitors }
+              udp.test: { servers: [udp], group: visitors, federation: true, accounting: true }
               "*": { servers: [tls], group: visitors }
               trusted.test: { servers: [udp], trust-replies: true, strip-realm: true }
               first.test: { servers: [first, udp], accounting: false }
