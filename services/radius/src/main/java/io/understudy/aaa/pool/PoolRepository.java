@@ -15,7 +15,8 @@ import java.util.Optional;
  *   <li>Allocations hold one database lock, and use the database's clock.
  *   <li>An address has one lease, however many pools list it.
  *   <li>An address that accounting shows in use goes to no other client, even without a lease.
- *   <li>A lease ends early only by the end of a session that cannot be an earlier lease's.
+ *   <li>A lease ends early only by the end of a session that cannot be an earlier lease's, or if no
+ *       session follows it on a device that reports its sessions' addresses.
  * </ol>
  */
 public final class PoolRepository {
@@ -69,15 +70,37 @@ public final class PoolRepository {
                         AND s.acctstarttime > l.granted - interval '5 min') OFFSET 0)
             """;
 
+    /** The column is text, and empty in a row that was never leased. */
+    private static final String NAS =
+            "CASE WHEN p.nasipaddress ~ '^[0-9a-f]*[.:][0-9a-f.:]+$' THEN p.nasipaddress::inet END";
+
+    /** A session of the lease's holder whose address accounting has not reported yet. */
+    private static final String UNADDRESSED =
+            """
+            SELECT FROM radacct s WHERE s.nasipaddress = %s
+                AND s.acctstoptime IS NULL AND s.framedipaddress IS NULL
+                AND s.acctstarttime > (SELECT l.granted - interval '5 min'
+                    FROM understudy_pool_lease l WHERE l.address = p.framedipaddress)
+                AND coalesce(s.callingstationid, '') IN ('', p.callingstationid)
+            """
+                    .formatted(NAS);
+
+    /**
+     * Finds the client's lease, unless another of its sessions uses the address. Of several, that
+     * of the login's own session comes first.
+     */
     private static final String FIND_OWN =
             """
             SELECT host(framedipaddress), EXISTS (%1$s) OR EXISTS (%2$s AND NOT %3$s)
-            FROM radippool p WHERE pool_name = ? AND nasipaddress = ? AND pool_key = ?
+            FROM radippool p, (SELECT ?::text AS id) login
+            WHERE pool_name = ? AND nasipaddress = ? AND pool_key IN (?, ?)
                 AND username = ? AND callingstationid = ? AND family(framedipaddress) = 4
-                AND NOT EXISTS (%1$s AND s.callingstationid NOT IN ('', p.callingstationid))
-            LIMIT 1 FOR UPDATE
+                AND NOT EXISTS (%1$s AND (s.callingstationid NOT IN ('', p.callingstationid)
+                    OR login.id NOT IN ('', s.acctsessionid)))
+                AND NOT (login.id <> '' AND EXISTS (%4$s AND s.acctsessionid <> login.id))
+            ORDER BY EXISTS (%1$s) DESC, expiry_time DESC LIMIT 1 FOR UPDATE OF p
             """
-                    .formatted(SESSIONS, LEASE, ENDED);
+                    .formatted(SESSIONS, LEASE, ENDED, UNADDRESSED);
 
     /** Takes the longest unused address. Those skipped as in use move to the end of the line. */
     private static final String FIND_FREE =
@@ -106,6 +129,27 @@ public final class PoolRepository {
             WHERE framedipaddress IN (SELECT address FROM released)
             """
                     .formatted(ENDED);
+
+    /**
+     * Ends leases that no session has followed. A session in the pool that is open, or recently had
+     * updates, proves that the device would have reported one; some send nothing before the Stop.
+     */
+    private static final String RELEASE_UNCONFIRMED =
+            """
+            WITH reporting AS (
+                SELECT DISTINCT s.nasipaddress FROM radippool p JOIN radacct s USING (framedipaddress)
+                WHERE p.pool_name = ? AND (s.acctstoptime IS NULL
+                    OR s.acctstoptime > now() - interval '1 day' AND s.acctinterval > 0)),
+            released AS (
+                DELETE FROM understudy_pool_lease l USING radippool p
+                WHERE p.pool_name = ? AND l.address = p.framedipaddress AND l.expires > now()
+                    AND l.granted < now() - interval '5 min'
+                    AND %s IN (SELECT nasipaddress FROM reporting)
+                    AND NOT EXISTS (%s OFFSET 0) AND NOT EXISTS (%s OFFSET 0) RETURNING address)
+            UPDATE radippool SET expiry_time = localtimestamp(0)
+            WHERE framedipaddress IN (SELECT address FROM released)
+            """
+                    .formatted(NAS, SESSIONS, UNADDRESSED);
 
     private static final String GRANT =
             """
@@ -177,16 +221,23 @@ public final class PoolRepository {
                         FIND_OWN,
                         Candidate::of,
                         leaseSeconds,
+                        client.session(),
                         pool,
                         client.nas(),
                         client.key(),
+                        client.formerKey(),
                         client.user(),
                         client.station(),
+                        leaseSeconds,
                         leaseSeconds);
         if (found.isEmpty()) {
             found = findFree(connection, pool);
         }
         if (found.isEmpty() && BoundSql.change(connection, RELEASE, pool) > 0) {
+            found = findFree(connection, pool);
+        }
+        if (found.isEmpty()
+                && BoundSql.change(connection, RELEASE_UNCONFIRMED, pool, pool, leaseSeconds) > 0) {
             found = findFree(connection, pool);
         }
         if (found.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -111,6 +112,95 @@ class PoolsAndQuotasTest {
         startSession("ann");
         stopSessions("User-Request");
         assertEquals(FULL, address(beta, "bob"));
+    }
+
+    @Test
+    void aRediallingClientGetsItsUnusedAddressAgain() throws Exception {
+        addAddresses("vpn", 3);
+        String own = dial(alpha, 7, "a1");
+        assertEquals(own, dial(beta, 7, "a2"));
+        assertEquals(own, dial(alpha, 7, "a3"));
+        assertNotEquals(own, address(beta, "bob"));
+    }
+
+    @Test
+    void aSecondSessionOnOnePortGetsAnotherAddressAndEachKeepsItsOwn() throws Exception {
+        assertEquals(FIRST, dial(alpha, 7, "1"));
+        addAddresses("vpn", 2);
+        startSession("modem");
+        String second = "Framed-IP-Address = 192.0.2.2";
+        assertEquals(second, dial(alpha, 7, "2"));
+        assertEquals(second, dial(beta, 7, "2"));
+        assertEquals(FIRST, dial(beta, 7, "1"));
+    }
+
+    @Test
+    void aSessionThatHasNotReportedItsAddressYetKeepsIt() throws Exception {
+        assertEquals(FIRST, dial(alpha, 7, "1"));
+        startSession("modem");
+        postgres.query("UPDATE radacct SET framedipaddress = NULL");
+        assertEquals(FULL, dial(alpha, 7, "2"));
+
+        addSession("earlier", "now", 0);
+        postgres.query(
+                "UPDATE radacct SET acctstoptime = now() - interval '1 h', acctinterval = 60 WHERE username = 'earlier'");
+        ageLeases();
+        assertEquals(FULL, address(beta, "bob"));
+    }
+
+    @Test
+    void aLeaseOfAnEarlierReleaseStaysWithItsSession() throws Exception {
+        assertEquals(FIRST, dial(alpha, 7, "1"));
+        postgres.query("UPDATE radippool SET pool_key = left(md5('7/1'), 30)");
+        assertEquals(FIRST, dial(beta, 7, "1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "acctinterval = 0, true",
+        "'acctstoptime = now() - interval ''1 h'', acctinterval = 600', true",
+        "'acctstoptime = now() - interval ''1 h'', acctinterval = 0', false",
+        "nasipaddress = '127.0.0.2', false",
+        "framedipaddress = '198.51.100.1', false"
+    })
+    void anUnconfirmedLeaseEndsOnlyIfItsDeviceReportsRunningSessionsOfThePool(
+            String otherSession, boolean ends) throws Exception {
+        assertEquals(FIRST, dial(alpha, 7, "a1"));
+        postgres.query(
+                "INSERT INTO radippool (pool_name, framedipaddress, expiry_time) VALUES ('vpn', '192.0.2.2', now() + interval '1 day')");
+        startSession("other");
+        postgres.query("UPDATE radacct SET framedipaddress = '192.0.2.2'");
+        postgres.query("UPDATE radacct SET " + otherSession);
+        assertEquals(FULL, address(beta, "bob"));
+        ageLeases();
+        assertEquals(ends ? FIRST : FULL, address(beta, "bob"));
+    }
+
+    @Test
+    void aConfirmedLeaseDoesNotEnd() throws Exception {
+        assertEquals(FIRST, dial(alpha, 7, "1"));
+        startSession("modem");
+        ageLeases();
+        assertEquals(FULL, address(beta, "bob"));
+        assertEquals("1", postgres.query("SELECT count(*) FROM understudy_pool_lease"));
+    }
+
+    private static void ageLeases() throws SQLException {
+        postgres.query("UPDATE understudy_pool_lease SET granted = granted - interval '6 min'");
+    }
+
+    private static String dial(TermsEnforcer server, int port, String session) {
+        Packet login =
+                new Packet(
+                        1,
+                        0,
+                        new byte[20],
+                        List.of(
+                                Dictionary.parse("Calling-Station-Id", "02:00:00:00:00:01"),
+                                Dictionary.parse("NAS-Port", Integer.toString(port)),
+                                Dictionary.parse("Acct-Session-Id", session)));
+        PoolClient client = PoolClient.of("modem", login, InetAddress.getLoopbackAddress());
+        return shown(server.assignAddress(withPool("vpn"), client).join());
     }
 
     @Test
@@ -333,7 +423,7 @@ class PoolsAndQuotasTest {
     }
 
     private static PoolClient client(String user) {
-        return new PoolClient(user, "127.0.0.1", "1", "");
+        return new PoolClient(user, "127.0.0.1", "1", "", "");
     }
 
     private static LoginVerdict withPool(String pool) {
