@@ -25,6 +25,7 @@ final class SettingCatalog {
                     .add("radius.acct-port", Kind.NUMBER, "1813")
                     .add("tacacs.port", Kind.NUMBER)
                     .add("radius.limit-per-device", Kind.NUMBER, "5000")
+                    .add("radius.session-attributes", Kind.TEXT)
                     .section("rules")
                     .add("radius.realms", Kind.TEXT)
                     .choice("radius.ignore-case", "no", "yes")

@@ -1,5 +1,10 @@
 package io.understudy.aaa.change;
 
+import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
@@ -36,9 +41,24 @@ public final class OrderKeeper implements Closeable {
     private static final System.Logger LOG = System.getLogger(OrderKeeper.class.getName());
     private static final int TOGETHER = 16;
 
+    private static final List<String> ATTRIBUTES = List.copyOf(SessionAttributes.COLUMNS.keySet());
+    private static final int FIRST_ATTRIBUTE = 7;
+    private static final int UNSUPPORTED_ATTRIBUTE = 401;
+
+    /** The values of Error-Cause, or its absence, that an unwanted or outdated address explains. */
+    private static final Set<Integer> ADDRESS_CAUSES =
+            Set.of(0, UNSUPPORTED_ATTRIBUTE, 404, 407, 503);
+
+    /** A change that sets the address, which a request can hold only once. */
+    private static final Pattern NEW_ADDRESS =
+            Pattern.compile("(?im)^\\s*" + SessionAttributes.ADDRESS + "\\s*=");
+
     private static final String OPEN =
-            "SELECT o.id, o.change, o.made < now() - interval '1500 ms', a.radacctid, a.username,"
-                    + " a.acctsessionid, a.callingstationid, host(a.nasipaddress), a.acctstoptime"
+            "SELECT o.id, o.change, o.made < now() - interval '1500 ms', a.radacctid,"
+                    + " host(a.nasipaddress), a.acctstoptime, "
+                    + ATTRIBUTES.stream()
+                            .map(SessionAttributes.COLUMNS::get)
+                            .collect(Collectors.joining(", "))
                     + " FROM understudy_session_order o LEFT JOIN radacct a"
                     + " ON a.radacctid = o.session WHERE o.outcome IS NULL"
                     + " AND (o.taken IS NULL OR o.taken < now() - interval '15 s')"
@@ -47,6 +67,7 @@ public final class OrderKeeper implements Closeable {
     private final WritableCopy copy;
     private final Supplier<Optional<Policy>> policies;
     private final Contacts contacts;
+    private final SessionAttributes sessionAttributes;
     private final SecureRandom random;
     private final Clock clock;
     private final String node;
@@ -58,12 +79,14 @@ public final class OrderKeeper implements Closeable {
             WritableCopy copy,
             Supplier<Optional<Policy>> policies,
             Contacts contacts,
+            SessionAttributes sessionAttributes,
             SecureRandom random,
             Clock clock,
             String node) {
         this.copy = copy;
         this.policies = policies;
         this.contacts = contacts;
+        this.sessionAttributes = sessionAttributes;
         this.random = random;
         this.clock = clock;
         this.node = node;
@@ -74,9 +97,7 @@ public final class OrderKeeper implements Closeable {
             long id,
             String change,
             long session,
-            String user,
-            String sessionId,
-            String station,
+            Map<String, String> known,
             String device,
             boolean over) {}
 
@@ -128,11 +149,9 @@ public final class OrderKeeper implements Closeable {
                                     rows.getLong(1),
                                     rows.getString(2),
                                     rows.getLong(4),
+                                    known(rows),
                                     rows.getString(5),
-                                    rows.getString(6),
-                                    rows.getString(7),
-                                    rows.getString(8),
-                                    rows.getTimestamp(9) != null);
+                                    rows.getTimestamp(6) != null);
                     if (rows.getBoolean(3) || order.device() == null || isOurs(order)) {
                         orders.add(order);
                     }
@@ -152,6 +171,18 @@ public final class OrderKeeper implements Closeable {
         }
         connection.commit();
         return orders;
+    }
+
+    /** Returns the attributes of the session that have a value, by name. */
+    private static Map<String, String> known(ResultSet row) throws SQLException {
+        Map<String, String> known = new HashMap<>();
+        for (int i = 0; i < ATTRIBUTES.size(); i++) {
+            String value = row.getString(FIRST_ATTRIBUTE + i);
+            if (value != null && !value.isEmpty()) {
+                known.put(ATTRIBUTES.get(i), value);
+            }
+        }
+        return known;
     }
 
     private boolean isOurs(Taken order) {
@@ -180,42 +211,79 @@ public final class OrderKeeper implements Closeable {
                     ChangeOutcome.UNKNOWN_DEVICE,
                     order.device() + " is not a RADIUS client, so there is no secret for it");
         }
+        Optional<List<String>> chosen = sessionAttributes.chosenFor(address);
+        // With fewer attributes, the request might apply to other sessions too.
+        List<String> missing =
+                chosen.orElse(List.of()).stream()
+                        .filter(name -> !order.known().containsKey(name))
+                        .toList();
+        if (!missing.isEmpty()) {
+            return ChangeAnswer.of(
+                    ChangeOutcome.NOT_UNDERSTOOD,
+                    "%s has not reported %s for this session: wait for its next accounting update, or change %s"
+                            .formatted(
+                                    device.get().name(),
+                                    String.join(", ", missing),
+                                    SessionAttributes.KEY));
+        }
+        return chosen.map(names -> send(order, device.get(), names))
+                .orElseGet(() -> sendDefault(order, device.get()));
+    }
+
+    /**
+     * Hotspots need the user's address, while hostapd refuses a request that has it. The second
+     * request's "no such session" counts only where the device cannot have needed the address.
+     */
+    private ChangeAnswer sendDefault(Taken order, Device device) {
+        List<String> names = new ArrayList<>(SessionAttributes.DEFAULT);
+        names.retainAll(order.known().keySet());
+        if (order.change() != null && NEW_ADDRESS.matcher(order.change()).find()) {
+            names.remove(SessionAttributes.ADDRESS);
+        }
+        ChangeAnswer first = send(order, device, names);
+        boolean refused =
+                first.outcome() == ChangeOutcome.REFUSED || first.outcome() == ChangeOutcome.GONE;
+        if (!refused
+                || !ADDRESS_CAUSES.contains(first.cause())
+                || !names.remove(SessionAttributes.ADDRESS)
+                || names.isEmpty()) {
+            return first;
+        }
+        ChangeAnswer second = send(order, device, names);
+        return second.outcome() == ChangeOutcome.DONE || first.cause() == UNSUPPORTED_ATTRIBUTE
+                ? second
+                : first;
+    }
+
+    private ChangeAnswer send(Taken order, Device device, List<String> names) {
         List<Attribute> attributes;
         try {
-            attributes = attributes(order);
+            attributes = attributes(order, names);
         } catch (IllegalArgumentException e) {
             return ChangeAnswer.of(ChangeOutcome.NOT_UNDERSTOOD, e.getMessage());
         }
+        InetAddress address = address(order.device());
         InetSocketAddress from =
                 contacts.of(address)
                         .map(local -> new InetSocketAddress(local, 0))
                         .orElseGet(() -> new InetSocketAddress(0));
         return new ChangeRequest(
-                        new RadiusRequests(random, device.get().secret()),
+                        new RadiusRequests(random, device.secret()),
                         order.change() == null,
                         attributes.toArray(new Attribute[0]))
-                .ask(
-                        from,
-                        new InetSocketAddress(address, device.get().changePort()),
-                        device.get().name());
+                .ask(from, new InetSocketAddress(address, device.changePort()), device.name());
     }
 
-    private List<Attribute> attributes(Taken order) {
+    private List<Attribute> attributes(Taken order, List<String> names) {
         List<Attribute> attributes = new ArrayList<>();
-        add(attributes, "User-Name", order.user());
-        add(attributes, "Acct-Session-Id", order.sessionId());
-        add(attributes, "Calling-Station-Id", order.station());
-        add(attributes, "Event-Timestamp", Long.toString(clock.instant().getEpochSecond()));
+        names.forEach(name -> attributes.add(Dictionary.parse(name, order.known().get(name))));
+        attributes.add(
+                Dictionary.parse(
+                        "Event-Timestamp", Long.toString(clock.instant().getEpochSecond())));
         if (order.change() != null) {
             order.change().lines().map(ChangeRequest::attribute).forEach(attributes::add);
         }
         return attributes;
-    }
-
-    private static void add(List<Attribute> attributes, String name, String value) {
-        if (value != null && !value.isEmpty()) {
-            attributes.add(Dictionary.named(name).orElseThrow().with(value, 0));
-        }
     }
 
     private void note(Done done) throws SQLException {

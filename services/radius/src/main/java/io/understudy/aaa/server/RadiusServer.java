@@ -448,6 +448,7 @@ public final class RadiusServer implements MonitoredService {
                         RadiusTables.writable(place),
                         () -> policy,
                         contacts,
+                        settings.sessionAttributes(),
                         random,
                         clock,
                         settings.node());

@@ -1,6 +1,7 @@
 package io.understudy.aaa.server;
 
 import io.understudy.aaa.proxy.FederationClients;
+import io.understudy.aaa.change.SessionAttributes;
 import static io.understudy.part.settings.ListenPorts.Protocol.TCP;
 import static io.understudy.part.settings.ListenPorts.Protocol.UDP;
 
@@ -71,6 +72,7 @@ public record RadiusSettings(
         Optional<RadSecSettings> radSec,
         Optional<ProxySettings> proxy,
         FederationClients federation,
+        SessionAttributes sessionAttributes,
         Optional<DirectoryPlace> directory) {
 
     private static final String PROGRAM = "understudy-radius";
@@ -98,6 +100,7 @@ public record RadiusSettings(
                     "radius.user-authority-file",
                     CRL_FILES,
                     FederationClients.KEY,
+                    SessionAttributes.KEY,
                     SecretEncryption.KEY,
                     TACACS_PORT);
 
@@ -171,6 +174,7 @@ public record RadiusSettings(
                                                 radSec.isPresent(),
                                                 federation.configured())),
                 federation,
+                SessionAttributes.parse(settings.text(SessionAttributes.KEY).orElse("")),
                 DirectoryPlace.read(settings));
     }
 

@@ -1,5 +1,9 @@
 package io.understudy.aaa.change;
 
+import java.util.function.ToIntFunction;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,17 +43,25 @@ class SessionOrdersTest {
 
     private static final String SECRET = "shared-by-both";
 
-    /** A device on loopback that always answers the same. */
+    /** A device on loopback. */
     private static final class Device implements AutoCloseable {
         private final DatagramSocket socket;
         private final List<String> heard = new CopyOnWriteArrayList<>();
 
+        private final List<List<String>> named = new CopyOnWriteArrayList<>();
+
+        /** Always answers the same. */
         Device(String address, int code, int cause) throws IOException {
-            socket = new DatagramSocket(new InetSocketAddress(address, 0));
-            new Thread(() -> answer(code, cause)).start();
+            this(address, request -> code, request -> cause);
         }
 
-        private void answer(int code, int cause) {
+        Device(String address, ToIntFunction<Packet> codes, ToIntFunction<Packet> causes)
+                throws IOException {
+            socket = new DatagramSocket(new InetSocketAddress(address, 0));
+            new Thread(() -> answer(codes, causes)).start();
+        }
+
+        private void answer(ToIntFunction<Packet> codes, ToIntFunction<Packet> causes) {
             DatagramPacket datagram = new DatagramPacket(new byte[4096], 4096);
             byte[] secret = SECRET.getBytes(StandardCharsets.UTF_8);
             try {
@@ -68,6 +80,16 @@ class SessionOrdersTest {
                                     + request.text(Attribute.USER_NAME)
                                     + " "
                                     + request.text(11));
+                    named.add(
+                            request.attributes().stream()
+                                    .map(Dictionary::shown)
+                                    .filter(
+                                            one ->
+                                                    !one.matches(
+                                                            "(Event-Timestamp|Message-Authenticator) .*"))
+                                    .toList());
+                    int code = codes.applyAsInt(request);
+                    int cause = causes.applyAsInt(request);
                     if (code != 0) {
                         List<Attribute> why = new ArrayList<>();
                         if (cause != 0) {
@@ -121,8 +143,8 @@ class SessionOrdersTest {
                             new Policy(
                                     new PolicyTables(rows, null, null, null, null, null),
                                     ZoneOffset.UTC));
-            try (OrderKeeper alpha = keeper(postgres, policy, contacts, "alpha");
-                    OrderKeeper beta = keeper(postgres, policy, new Contacts(), "beta")) {
+            try (OrderKeeper alpha = keeper(postgres, policy, contacts, "", "alpha");
+                    OrderKeeper beta = keeper(postgres, policy, new Contacts(), "", "beta")) {
                 alpha.look();
                 WritableCopy copy = RadiusTables.writable(postgres::place);
                 Connection connection = copy.connect();
@@ -170,12 +192,112 @@ class SessionOrdersTest {
         }
     }
 
+    /**
+     * Answers with a cause, or with 0 for an ACK, by whether the request has the user's address.
+     */
+    private static Device picky(String address, int with, int without) throws IOException {
+        ToIntFunction<Packet> cause = request -> request.first(8).isPresent() ? with : without;
+        return new Device(
+                address,
+                request -> cause.applyAsInt(request) == 0 ? Packet.DISCONNECT_ACK : 42,
+                cause);
+    }
+
+    @Test
+    void aSessionIsNamedAsItsDeviceNeedsAndEndsOnlyIfTheDeviceCouldHaveFoundIt() throws Exception {
+        String chosen =
+                "127.0.0.24/30 -> Framed-IPv6-Address, User-Name;"
+                        + " 127.0.0.25 -> framed-ip-address, NAS-IP-Address, NAS-Port";
+        try (Postgres postgres = new Postgres();
+                Device hotspot = picky("127.0.0.20", 0, 503);
+                Device hostapd = picky("127.0.0.21", 401, 0);
+                Device unwilling = picky("127.0.0.22", 404, 503);
+                Device renumbered = picky("127.0.0.23", 503, 0);
+                Device unreported = picky("127.0.0.24", 0, 0);
+                Device particular = picky("127.0.0.25", 0, 503);
+                DatagramChannel known =
+                        DatagramChannel.open().bind(new InetSocketAddress("127.0.0.31", 0))) {
+            List<DeviceRow> rows = new ArrayList<>();
+            Contacts contacts = new Contacts();
+            for (Device device :
+                    List.of(hotspot, hostapd, unwilling, renumbered, unreported, particular)) {
+                InetAddress address = device.socket.getLocalAddress();
+                rows.add(
+                        new DeviceRow(
+                                1,
+                                address.getHostAddress(),
+                                "nas",
+                                SECRET,
+                                null,
+                                device.socket.getLocalPort()));
+                contacts.heard(address, known);
+            }
+            Policy policy =
+                    new Policy(
+                            new PolicyTables(rows, null, null, null, null, null), ZoneOffset.UTC);
+            try (OrderKeeper alpha =
+                    keeper(postgres, Optional.of(policy), contacts, chosen, "alpha")) {
+                alpha.look();
+                postgres.query(
+                        """
+                        INSERT INTO radacct (acctsessionid, acctuniqueid, username, nasipaddress,
+                            nasportid, framedipaddress, acctstarttime)
+                        SELECT 's', i, 'ann', inet '127.0.0.0' + i, '7', '192.0.2.9', now()
+                        FROM generate_series(20, 25) i;
+                        INSERT INTO understudy_session_order (session, maker)
+                        SELECT radacctid, 'root' FROM radacct
+                        """);
+                alpha.look();
+            }
+            assertEquals(
+                    "DONE DONE REFUSED DONE NOT_UNDERSTOOD DONE",
+                    postgres.query(
+                            "SELECT string_agg(outcome, ' ' ORDER BY session) FROM understudy_session_order"));
+            assertEquals("0", postgres.query("SELECT count(acctstoptime) FROM radacct"));
+            assertEquals(
+                    List.of(
+                            List.of(
+                                    "User-Name = ann",
+                                    "Acct-Session-Id = s",
+                                    "Framed-IP-Address = 192.0.2.9")),
+                    hotspot.named);
+            assertEquals(List.of(), unreported.named);
+            assertEquals(
+                    List.of(
+                            List.of(
+                                    "Framed-IP-Address = 192.0.2.9",
+                                    "NAS-IP-Address = 127.0.0.25",
+                                    "NAS-Port = 7")),
+                    particular.named);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "User-Name, is not like",
+        "floor-2 -> User-Name, is no address",
+        "10.0.0.1 -> Class, is not one of",
+        "10.0.0.1 ->, is not one of",
+        "10.0.0.1 -> NAS-IP-Address, names no single session"
+    })
+    void aWrongChoiceOfAttributesIsRefused(String setting, String problem) {
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> SessionAttributes.parse(setting))
+                        .getMessage();
+        assertTrue(message.startsWith(SessionAttributes.KEY) && message.contains(problem), message);
+    }
+
     private static OrderKeeper keeper(
-            Postgres postgres, Optional<Policy> policy, Contacts contacts, String node) {
+            Postgres postgres,
+            Optional<Policy> policy,
+            Contacts contacts,
+            String chosen,
+            String node) {
         return new OrderKeeper(
                 RadiusTables.writable(postgres::place),
                 () -> policy,
                 contacts,
+                SessionAttributes.parse(chosen),
                 new SecureRandom(),
                 Clock.systemUTC(),
                 node);
