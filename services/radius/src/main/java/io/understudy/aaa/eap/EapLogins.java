@@ -18,15 +18,12 @@ public interface EapLogins {
     void checkPassword(EapRequest request, String method, Consumer<LoginVerdict> then);
 
     /**
-     * Decides on the holder of a verified certificate, which has at least one of the two names.
+     * Decides on the holder of a verified certificate, which has at least one name.
      *
      * @param then receives the name that was used, and the verdict
      */
     void checkCertificate(
-            EapRequest request,
-            String commonName,
-            String principalName,
-            BiConsumer<String, LoginVerdict> then);
+            EapRequest request, CertificateNames names, BiConsumer<String, LoginVerdict> then);
 
     /** Logs a login that failed for a reason other than its credentials or the rules. */
     void recordFailure(EapRequest request, String method, String reason);

@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.eap.CertificateNames;
 import io.understudy.aaa.eap.EapLogins;
 import io.understudy.aaa.eap.EapRequest;
 import io.understudy.aaa.login.LoginVerdict;
@@ -58,22 +59,42 @@ final class EapJudge implements EapLogins {
         return new LoginVerdict(Outcome.UNKNOWN, "", "", List.of());
     }
 
-    /** Rows for the common name come first, so that a principal name is no way around them. */
+    /** Rows for the common name come first, so that another name is no way around them. */
     @Override
     public void checkCertificate(
-            EapRequest request,
-            String commonName,
-            String principalName,
-            BiConsumer<String, LoginVerdict> then) {
+            EapRequest request, CertificateNames names, BiConsumer<String, LoginVerdict> then) {
         Policy policy = policies.get().orElseThrow();
-        boolean byPrincipal =
-                !principalName.isEmpty() && (commonName.isEmpty() || policy.isStranger(commonName));
-        String user = byPrincipal ? principalName : commonName;
+        Optional<String> principal =
+                names.commonName().isEmpty() || policy.isStranger(names.commonName())
+                        ? principal(request, names, policy)
+                        : Optional.empty();
+        String user = principal.orElse(names.commonName());
         judge.judgeCertificate(
                 request.withCredentials(user),
-                byPrincipal,
+                principal.isPresent(),
                 policy,
                 verdict -> then.accept(user, verdict));
+    }
+
+    /** Returns the user principal name, or else a computer's name as Windows sends it by PEAP. */
+    private Optional<String> principal(EapRequest request, CertificateNames names, Policy policy) {
+        if (!names.principalName().isEmpty()) {
+            return Optional.of(names.principalName());
+        }
+        List<String> computers = names.hostNames().stream().map(name -> "host/" + name).toList();
+        Optional<String> stored =
+                computers.stream()
+                        .filter(name -> !policy.isStranger(name))
+                        .findFirst()
+                        .map(name -> policy.storedName(name).orElse(name));
+        if (stored.isPresent() || computers.isEmpty()) {
+            return stored;
+        }
+        boolean byProfile =
+                !names.commonName().isEmpty()
+                        && judge.acceptsCertificate(
+                                request.withCredentials(names.commonName()), policy);
+        return byProfile ? Optional.empty() : Optional.of(computers.get(0));
     }
 
     @Override

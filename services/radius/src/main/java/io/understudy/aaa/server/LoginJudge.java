@@ -107,6 +107,14 @@ final class LoginJudge {
                 verdict -> end(login, "EAP-TLS", verdict, policy, then));
     }
 
+    /** Returns whether the tables accept a user without a row, as a default profile may. */
+    boolean acceptsCertificate(EapRequest request, Policy policy) {
+        Login login =
+                new Login(request.packet(), request.device(), request.from(), clock.instant());
+        return logins.decideProven(login.packet(), policy, login.at()).outcome()
+                == Outcome.ACCEPTED;
+    }
+
     /** Logs a verdict that was reached elsewhere, if it ends the login. */
     void log(
             Packet request,

@@ -1,5 +1,6 @@
 package io.understudy.aaa.tunnel;
 
+import io.understudy.aaa.eap.CertificateNames;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import java.nio.charset.StandardCharsets;
@@ -13,17 +14,28 @@ final class TlsResult {
 
     private static final int FILTER_ID = 11;
 
+    private static final int CALLBACK_ID = 20;
+
+    private static final Pattern HOST_NAME = Pattern.compile("[\\w.-]{1,248}");
+
     private static final Pattern ESCAPED_BYTE = Pattern.compile("\\\\+x(\\p{XDigit}{2})");
 
     private TlsResult() {}
 
-    /** Returns the user principal name of an accepted certificate; empty text without one. */
-    static String principalName(Packet accept) {
-        return accept.text(FILTER_ID);
+    /** Returns the names in an accepted certificate. */
+    static CertificateNames names(Packet accept) {
+        return new CertificateNames(
+                commonName(accept),
+                accept.text(FILTER_ID),
+                accept.attributes().stream()
+                        .filter(one -> one.vendor() == 0 && one.type() == CALLBACK_ID)
+                        .map(Attribute::text)
+                        .filter(HOST_NAME.asMatchPredicate())
+                        .toList());
     }
 
     /** Returns the common name of an accepted certificate; empty text if it names none. */
-    static String commonName(Packet accept) {
+    private static String commonName(Packet accept) {
         String fromSubject = accept.text(REPLY_MESSAGE);
         if (fromSubject.isEmpty()) {
             return accept.text(Attribute.USER_NAME);

@@ -1,5 +1,6 @@
 package io.understudy.aaa.tunnel;
 
+import io.understudy.aaa.eap.CertificateNames;
 import io.understudy.aaa.eap.EapLogins;
 import io.understudy.aaa.eap.EapMessage;
 import io.understudy.aaa.eap.EapRequest;
@@ -404,22 +405,20 @@ public final class Tunnels implements Closeable {
             return;
         }
         // Only a certificate opens without a word of ours, and FreeRADIUS says whose it is.
-        String user = TlsResult.commonName(answer);
-        String principal = TlsResult.principalName(answer);
-        if (user.isEmpty() && principal.isEmpty()) {
-            String why = "the certificate has no common name, and no user principal name";
+        CertificateNames names = TlsResult.names(answer);
+        if (names.isEmpty()) {
+            String why = "the certificate has no common name, user principal name or DNS name";
             logins.recordFailure(request.eap(), EapLogins.TUNNEL, why);
             finish(
                     new LoginVerdict(LoginVerdict.Outcome.REFUSED, why, "", List.of()),
-                    user,
+                    "",
                     request,
                     attributes);
             return;
         }
         logins.checkCertificate(
                 request.eap(),
-                user,
-                principal,
+                names,
                 (name, decided) -> finish(decided, name, request, attributes));
     }
 

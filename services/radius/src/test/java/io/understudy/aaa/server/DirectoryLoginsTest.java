@@ -101,6 +101,8 @@ class DirectoryLoginsTest {
         TestAuthority authority = new TestAuthority(certificates, "authority");
         authority.sign("server", "localhost");
         authority.sign("misnamed", "other.example");
+        authority.signWith("pc1", "/", "subjectAltName=critical,DNS:pc1.example.com");
+        authority.signWith("pc1-elsewhere", "pc1", "subjectAltName=DNS:pc1.example.org");
         new TestAuthority(certificates, "stranger");
         InMemoryDirectoryServerConfig config = new InMemoryDirectoryServerConfig("dc=example");
         config.setSchema(null);
@@ -152,6 +154,7 @@ class DirectoryLoginsTest {
             user(name, "accountExpires: 0");
         }
         user("202600010001", "accountExpires: 0");
+        user("pc1$", "servicePrincipalName: HOST/PC1.example.com");
         user("alee", "userPrincipalName: Ann.Lee@example.com");
         site.modify(
                 "dn: cn=barred,dc=example",
@@ -167,6 +170,7 @@ class DirectoryLoginsTest {
                 "staff",
                 "202600010001",
                 "alee",
+                "pc1$",
                 "ann",
                 "eve",
                 "off",
@@ -448,6 +452,32 @@ class DirectoryLoginsTest {
         Files.delete(directory.resolve("reader"));
         said = eapol("TTLS", "PAP", 4);
         assertFalse(said.contains("(Access-Reject)") || said.contains("(Access-Accept)"), said);
+    }
+
+    @Test
+    @Tag("full")
+    void aMachineCertificateIsLookedUpByItsServicePrincipalName() throws Exception {
+        LogTail child = new LogTail(directory.resolve("data/tunnels.log"));
+        start(
+                at("ldaps"),
+                """
+                radius.certificate-file=%1$s/server.pem
+                radius.certificate-key-file=%1$s/server.key
+                radius.user-authority-file=%1$s/authority.pem
+                """
+                        .formatted(certificates));
+        child.awaitLine(LogTail.FREERADIUS_READY);
+        assertEquals(Packet.ACCESS_ACCEPT, answerTo(pap("ann", "right")).code());
+        Supplicant computer = new Supplicant(certificates);
+        LogTail log = new LogTail(radius.data().resolve("logins.log"));
+
+        Supplicant.Result result =
+                computer.logIn(radius.loginPort(), Supplicant.certificate("pc1"));
+        assertTrue(result.accepted(), result.summary());
+        log.awaitLine("accepted \"host/pc1.example.com\" by EAP-TLS", "[directory");
+        assertTrue(
+                computer.logIn(radius.loginPort(), Supplicant.certificate("pc1-elsewhere"))
+                        .rejected());
     }
 
     private String eapol(String method, String inside, int seconds) throws Exception {

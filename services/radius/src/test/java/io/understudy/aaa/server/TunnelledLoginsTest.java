@@ -36,6 +36,8 @@ class TunnelledLoginsTest {
               - { id: 4, username: "王 Ann", attribute: Auth-Type, op: ":=", value: Local }
               - { id: 5, username: open, attribute: Auth-Type, op: ":=", value: Accept }
               - { id: 6, username: hashed, attribute: Crypt-Password, op: ":=", value: "$5$pepper$Q2Edbo7.icFdt5wnzfuGeUdpGkUDBQ2VEWJbITMvxf0" }
+              - { id: 7, username: host/pc1.example.edu, attribute: Auth-Type, op: ":=", value: Local }
+              - { id: 8, username: host/barred.example.edu, attribute: Auth-Type, op: ":=", value: Reject }
             radreply:
               - { id: 1, username: alice, attribute: Tunnel-Private-Group-Id, op: "=", value: "40" }
             """;
@@ -59,6 +61,13 @@ class TunnelledLoginsTest {
         authority.signWith("upn", "Alice Lee", TestAuthority.UPN + "alice@example.com");
         authority.signWith("upn-only", "/O=example", TestAuthority.UPN + "alice@example.com");
         authority.signWith("gone-upn", "gone", TestAuthority.UPN + "alice@example.com");
+        String dns = "subjectAltName=critical,DNS:";
+        authority.signWith("pc", "pc1.example.edu", dns + "pc1.example.edu");
+        authority.signWith("pc-dns-only", "/", dns + "example.edu,DNS:PC1.example.edu");
+        authority.signWith("pc-barred", "/", dns + "barred.example.edu");
+        authority.signWith("pc-unknown", "pc2.example.edu", dns + "pc2.example.edu");
+        authority.signWith("pc-wildcard", "/", dns + "*.example.edu");
+        authority.signWith("gone-dns", "gone", dns + "pc1.example.edu");
         authority.signWith("web", "laptop-7", "extendedKeyUsage=serverAuth");
         authority.signExpired("expired", "laptop-7");
         new TestAuthority(directory, "stranger");
@@ -176,6 +185,12 @@ class TunnelledLoginsTest {
         "ann, true, accepted \"王 Ann\" by EAP-TLS",
         "upn, true, accepted \"alice@example.com\" by EAP-TLS",
         "upn-only, true, accepted \"alice@example.com\" by EAP-TLS",
+        "pc, true, accepted \"host/pc1.example.edu\" by EAP-TLS",
+        "pc-dns-only, true, accepted \"host/pc1.example.edu\" by EAP-TLS",
+        "pc-barred, false, it refuses everybody",
+        "pc-unknown, false, no user of this name",
+        "pc-wildcard, false, the certificate has no common name",
+        "gone-dns, false, gone has ended on",
         "gone, false, gone has ended on",
         "gone-upn, false, gone has ended on",
         "nameless, false, the certificate has no common name",
@@ -210,6 +225,33 @@ class TunnelledLoginsTest {
         try (MovingAddress address = new MovingAddress(beta.loginPort(), 1, alpha.loginPort())) {
             expect(false, address.port(), certificate("laptop"));
             log.awaitLine("another server, or too long ago");
+        }
+    }
+
+    @Test
+    void aCommonNameThatTheDefaultProfileAcceptsStaysTheUser() throws Exception {
+        Path home = Files.createDirectory(directory.resolve("delta"));
+        LogTail child = new LogTail(home.resolve("data/tunnels.log"));
+        String profile =
+                """
+                radusergroup:
+                  - { username: DEFAULT, groupname: all, priority: 1 }
+                radgroupcheck:
+                  - { id: 1, groupname: all, attribute: Auth-Type, op: ":=", value: Accept }
+                """;
+        String settings =
+                """
+                radius.default-profile=DEFAULT
+                radius.certificate-file=../server.pem
+                radius.certificate-key-file=../server.key
+                radius.user-authority-file=../authority.pem
+                """;
+        try (RadiusHere delta = new RadiusHere(home, POLICY + profile, 5_000, settings)) {
+            child.awaitLine(LogTail.FREERADIUS_READY);
+            log = new LogTail(delta.data().resolve("logins.log"));
+            expect(true, delta.loginPort(), certificate("pc-unknown"));
+            log.awaitLine("accepted \"pc2.example.edu\"");
+            expect(false, delta.loginPort(), certificate("pc-barred"));
         }
     }
 
