@@ -104,6 +104,7 @@ public final class RadiusServer implements MonitoredService {
     private String problem = "";
     private RadiusHealth health;
     private Supplier<Optional<Health>> tunnelProblem = Optional::empty;
+    private Supplier<Health> certificateHealth = () -> Health.HEALTHY;
     private Supplier<Health> dataHealth = () -> Health.HEALTHY;
     private Optional<String> keyFingerprint = Optional.empty();
 
@@ -307,6 +308,13 @@ public final class RadiusServer implements MonitoredService {
                         "heard.health-freeradius",
                         settings.data().resolve("tunnels.log"));
         tunnelProblem = () -> tunnels.isSilent() ? Optional.of(silent) : Optional.empty();
+        Health mismatched =
+                Health.of(
+                        Health.Status.DEGRADED,
+                        "heard.health-radius-key-pair",
+                        settings.tunnels().orElseThrow().certificate(),
+                        settings.tunnels().orElseThrow().key());
+        certificateHealth = () -> tunnels.usesPreviousCertificate() ? mismatched : Health.HEALTHY;
         every(Duration.ofSeconds(1), "radius-tunnels", tunnels::probe);
         every(
                 Duration.ofDays(1),
@@ -546,7 +554,9 @@ public final class RadiusServer implements MonitoredService {
         if (policy.isEmpty()) {
             return Health.of(Health.Status.WAITING, "heard.health-no-data");
         }
-        return health.checkPorts().or(tunnelProblem).orElseGet(dataHealth);
+        return health.checkPorts()
+                .or(tunnelProblem)
+                .orElseGet(() -> dataHealth.get().or(certificateHealth.get()));
     }
 
     @Override

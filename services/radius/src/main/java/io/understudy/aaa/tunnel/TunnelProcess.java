@@ -1,5 +1,6 @@
 package io.understudy.aaa.tunnel;
 
+import java.util.concurrent.Semaphore;
 import io.understudy.aaa.certificate.RepeatedWarnings;
 import io.understudy.aaa.certificate.RevocationLists;
 import io.understudy.part.os.PrivateFiles;
@@ -13,14 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileOwnerAttributeView;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +36,8 @@ final class TunnelProcess implements Closeable {
     /** All that the child needs of this server's environment, in which there may be secrets. */
     private static final Set<String> VARIABLES = Set.of("PATH", "LD_LIBRARY_PATH", "LANG", "TZ");
 
+    private static final String CERTIFICATE = "certificate.pem";
+    private static final String KEY = "key.pem";
     private static final long PAUSE_MILLIS = 2_000;
     private static final long LONGEST_PAUSE_MILLIS = 60_000;
     private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -57,16 +57,31 @@ final class TunnelProcess implements Closeable {
     private final Optional<UserPrincipal> user;
     private final Optional<RevocationLists> crls;
     private final RepeatedWarnings crlWarnings = new RepeatedWarnings(LOG);
+    private final RepeatedWarnings fileWarnings = new RepeatedWarnings(LOG);
+
+    /** Has a permit if the child's files have changed since its last start. */
+    private final Semaphore renewed = new Semaphore(0);
+
     private final Thread keeper = new Thread(this::keep, "tunnels-process");
     private volatile boolean closed;
     private volatile Process process;
     private volatile long startedAt;
     private volatile int port;
-    private volatile boolean renewing;
-    private List<FileTime> copied = List.of();
+    private volatile boolean usesPreviousCertificate;
+
+    /** What the configured files held when they were last read. */
+    private Optional<ServerKeyPair> seenPair = Optional.empty();
+
+    private Optional<String> seenAuthorities = Optional.empty();
+
+    /** The CAs that FreeRADIUS has, or gets at its next start. */
+    private String authorities = "";
+
+    private boolean usersOutdated;
 
     /**
-     * @param directory for its files; what is there is replaced
+     * @param directory for its files; a certificate from an earlier run serves until the configured
+     *     one is usable
      * @param secret shared with it
      * @param innerPort where this server answers what comes out of the tunnels
      */
@@ -95,8 +110,10 @@ final class TunnelProcess implements Closeable {
                                                 "radius.user-crl-files",
                                                 file,
                                                 settings.crls()));
-        reloadCrls();
-        prepare();
+        Files.createDirectories(directory);
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        give(directory);
+        updateFiles();
         keeper.start();
     }
 
@@ -116,33 +133,89 @@ final class TunnelProcess implements Closeable {
         return port;
     }
 
+    boolean usesPreviousCertificate() {
+        return usesPreviousCertificate;
+    }
+
     /** Takes over certificates that have changed: FreeRADIUS reads them at its start only. */
     synchronized void look() throws IOException {
         if (Files.exists(log) && Files.size(log) > LARGEST_LOG) {
             // Strangers make it write a line with each tunnel that they do not open.
             Files.write(log, new byte[0]);
         }
-        reloadCrls();
-        if (!closed && !times().equals(copied)) {
-            prepare();
-            renewing = true;
-            Process last = process;
-            if (last != null) {
-                last.destroy();
-            }
+        if (!closed) {
+            updateFiles();
         }
     }
 
-    /** Marks the copies as outdated if a CRL has changed. Warnings are repeated daily. */
-    private void reloadCrls() {
-        if (crls.isEmpty()) {
+    /** The key pair and the CRLs are independent: a half-done renewal delays no revocation. */
+    private void updateFiles() throws IOException {
+        updateKeyPair();
+        if (crls.isPresent()) {
+            updateAuthorities(settings.users().orElseThrow(), crls.get());
+        }
+        List<String> warnings = new ArrayList<>();
+        if (usesPreviousCertificate) {
+            warnings.add(unusablePair() + ". Until then the previous pair stays in use");
+        }
+        if (!seenAuthorities.orElse("").equals(authorities)) {
+            warnings.add(
+                    settings.users().orElseThrow()
+                            + " has no certificate in PEM: replace it. Until then its previous content applies");
+        }
+        fileWarnings.update(warnings, clock.instant());
+    }
+
+    private String unusablePair() {
+        return "the certificate %s and the key %s are not a matching, unencrypted pair in PEM: replace the file that is outdated"
+                .formatted(settings.certificate(), settings.key());
+    }
+
+    private void updateKeyPair() throws IOException {
+        ServerKeyPair pair = ServerKeyPair.read(settings.certificate(), settings.key());
+        if (seenPair.equals(Optional.of(pair))) {
             return;
         }
-        if (crls.get().reload()) {
-            copied = List.of();
+        ServerKeyPair installed =
+                ServerKeyPair.read(directory.resolve(CERTIFICATE), directory.resolve(KEY));
+        boolean usable = pair.isUsable();
+        usesPreviousCertificate = !usable && installed.isUsable();
+        if (!usesPreviousCertificate && (seenPair.isEmpty() || !pair.equals(installed))) {
+            create(CERTIFICATE, pair.certificate());
+            create(KEY, pair.key());
+            restartChild();
+            (usable ? settings.usageWarning() : Optional.of(unusablePair()))
+                    .ifPresent(line -> LOG.log(System.Logger.Level.WARNING, "{0}", line));
         }
-        Instant now = clock.instant();
-        crlWarnings.update(crls.get().warnings(now), now);
+        seenPair = Optional.of(pair);
+    }
+
+    private void updateAuthorities(Path file, RevocationLists lists) throws IOException {
+        String found = ServerKeyPair.content(file);
+        if (!seenAuthorities.equals(Optional.of(found))) {
+            if (ServerKeyPair.hasCertificates(found)
+                    || !ServerKeyPair.hasCertificates(authorities)) {
+                usersOutdated |= seenAuthorities.isEmpty() || !found.equals(authorities);
+                authorities = found;
+            }
+            seenAuthorities = Optional.of(found);
+        }
+        usersOutdated |= lists.reload();
+        crlWarnings.update(lists.warnings(clock.instant()), clock.instant());
+        if (usersOutdated) {
+            create("users.pem", authorities + lists.pem());
+            usersOutdated = false;
+            restartChild();
+        }
+    }
+
+    /** Ends the child, or the pause before its next start. */
+    private void restartChild() {
+        renewed.release();
+        Process last = process;
+        if (last != null) {
+            last.destroy();
+        }
     }
 
     /**
@@ -161,40 +234,6 @@ final class TunnelProcess implements Closeable {
             LOG.log(System.Logger.Level.ERROR, "FreeRADIUS does not answer; it is killed");
             last.destroyForcibly();
         }
-    }
-
-    private List<FileTime> times() throws IOException {
-        List<FileTime> times = new ArrayList<>();
-        for (Path file : List.of(settings.certificate(), settings.key())) {
-            times.add(Files.getLastModifiedTime(file));
-        }
-        if (settings.users().isPresent()) {
-            times.add(Files.getLastModifiedTime(settings.users().get()));
-        }
-        return times;
-    }
-
-    private synchronized void prepare() throws IOException {
-        List<FileTime> found = times();
-        Files.createDirectories(directory);
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-        copy(settings.certificate(), "certificate.pem");
-        settings.usageWarning()
-                .ifPresent(line -> LOG.log(System.Logger.Level.WARNING, "{0}", line));
-        copy(settings.key(), "key.pem");
-        if (settings.users().isPresent()) {
-            String authorities =
-                    Files.readString(settings.users().get(), StandardCharsets.ISO_8859_1);
-            create("users.pem", authorities + crls.orElseThrow().pem());
-        }
-        give(directory);
-        copied = found;
-    }
-
-    private void copy(Path from, String name) throws IOException {
-        Path to = directory.resolve(name);
-        Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
-        give(to);
     }
 
     /** The directory is in that user's hands: a link there must not give away another file. */
@@ -233,7 +272,11 @@ final class TunnelProcess implements Closeable {
         Files.createFile(
                 file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(file, text, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+        Files.write(
+                file,
+                ServerKeyPair.bytes(text),
+                StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS);
         give(file);
     }
 
@@ -254,8 +297,7 @@ final class TunnelProcess implements Closeable {
                 long began = System.nanoTime();
                 String end = run();
                 port = 0;
-                if (renewing) {
-                    renewing = false;
+                if (renewed.tryAcquire()) {
                     LOG.log(System.Logger.Level.INFO, "FreeRADIUS begins with other certificates");
                 } else if (!closed) {
                     if (System.nanoTime() - began > STEADY_NANOS) {
@@ -266,8 +308,10 @@ final class TunnelProcess implements Closeable {
                             "FreeRADIUS {0}; PEAP, TTLS and TLS wait for its next start: see {1}",
                             end,
                             log);
-                    TimeUnit.MILLISECONDS.sleep(pause);
-                    pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+                    pause =
+                            renewed.tryAcquire(pause, TimeUnit.MILLISECONDS)
+                                    ? PAUSE_MILLIS
+                                    : Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
                 }
             }
         } catch (InterruptedException e) {
@@ -293,6 +337,7 @@ final class TunnelProcess implements Closeable {
 
     /** Synchronized, so that {@link #look} cannot miss a child that is reading outdated files. */
     private synchronized void start(int newPort) throws IOException {
+        renewed.drainPermits();
         write(newPort);
         ProcessBuilder child =
                 new ProcessBuilder(command())

@@ -165,6 +165,11 @@ public final class Tunnels implements Closeable {
         return System.nanoTime() - heard > PATIENCE_NANOS;
     }
 
+    /** Returns whether the certificate and key files are unusable, and earlier ones serve. */
+    public boolean usesPreviousCertificate() {
+        return process.usesPreviousCertificate();
+    }
+
     /**
      * Waits until FreeRADIUS has answered once, for a second at most: a request that it misses
      * costs the user the device's next repetition.

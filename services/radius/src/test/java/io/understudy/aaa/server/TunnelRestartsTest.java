@@ -131,6 +131,71 @@ class TunnelRestartsTest {
         eventually().until(() -> logsIn(network));
     }
 
+    private void copy(String from, String to) throws IOException {
+        Files.write(directory.resolve(to), Files.readAllBytes(directory.resolve(from)));
+    }
+
+    @Test
+    void theOldPairServesUntilCertificateAndKeyMatchEvenAfterARestart() throws Exception {
+        String peap = Supplicant.password("PEAP auth=MSCHAPV2", "alice", "right");
+        String crls = "radius.user-crl-files=authority.crl";
+        authority.publishCrl();
+        startServer(crls);
+        new TestAuthority(directory, "next").sign("renewed", "radius.example");
+
+        copy("renewed.pem", "server.pem");
+        awaitWarning("server.pem and the key " + directory.resolve("server.key"));
+        awaitHealth(Health.Status.DEGRADED);
+        assertTrue(logsIn(peap));
+        startServer(crls);
+        assertTrue(logsIn(peap));
+
+        authority.revoke("laptop");
+        publishAndAwaitRestart();
+        assertRefused("laptop", "the certificate is revoked");
+
+        LogTail child = childLog();
+        copy("renewed.key", "server.key");
+        child.awaitLine(LogTail.FREERADIUS_READY);
+        assertTrue(logsIn(peap + "ca_cert=\"next.pem\""));
+        awaitHealth(Health.Status.HEALTHY);
+    }
+
+    @Test
+    void anEmptyAuthorityFileLeavesThePreviousCas() throws Exception {
+        copy("authority.pem", "trusted.pem");
+        Files.writeString(directory.resolve("authority.pem"), "");
+        awaitWarning("has no certificate in PEM");
+        assertTrue(logsIn(Supplicant.certificate("laptop") + "ca_cert=\"trusted.pem\""));
+    }
+
+    @Test
+    void aServerThatStartedWithAMismatchedPairServesOnceItMatches() throws Exception {
+        authority.sign("renewed", "radius.example");
+        copy("renewed.pem", "server.pem");
+        startServerWithoutEarlierPair();
+        awaitWarning("has ended with");
+
+        LogTail child = new LogTail(directory.resolve("fresh/tunnels.log"));
+        copy("renewed.key", "server.key");
+        child.awaitLine(LogTail.FREERADIUS_READY);
+        assertTrue(logsIn(Supplicant.password("PEAP auth=MSCHAPV2", "alice", "right")));
+    }
+
+    private void startServerWithoutEarlierPair() throws IOException {
+        radius.close();
+        radius =
+                new RadiusHere(
+                        directory,
+                        TunnelledLoginsTest.POLICY,
+                        5_000,
+                        """
+                        radius.certificate-file=server.pem
+                        radius.certificate-key-file=server.key
+                        data.directory=fresh
+                        """);
+    }
+
     private boolean isAccepted(String certificate) throws Exception {
         return logsIn(Supplicant.certificate(certificate));
     }
