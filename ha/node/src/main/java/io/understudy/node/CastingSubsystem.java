@@ -98,6 +98,11 @@ record CastingSubsystem(
                 settings,
                 arbiters.open(node, generation),
                 this::couldServe,
+                name ->
+                        recoveries
+                                .loop(name)
+                                .filter(InstanceLoop::awaitsRecordOfFailover)
+                                .isPresent(),
                 () -> startAloneAfter(settings));
     }
 

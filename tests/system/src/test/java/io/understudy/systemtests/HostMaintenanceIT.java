@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -104,6 +105,47 @@ class HostMaintenanceIT {
 
         load.assertNothingLost();
         logins.assertAllAccepted("a full disk on the standby", Duration.ofSeconds(1));
+    }
+
+    @Test
+    void theStandbyTakesOverFromAFullDisk() throws IOException {
+        LoopDisk disk = hosts.server(active).dataDisk();
+
+        disk.fill();
+        try {
+            assertTakeover("a full disk", "No space left on device");
+        } finally {
+            disk.empty();
+        }
+    }
+
+    @Test
+    void theStandbyTakesOverFromAHangingDisk() throws IOException {
+        LoopDisk disk = hosts.server(active).dataDisk();
+
+        disk.freeze();
+        try {
+            assertTakeover("a hanging disk", "does not end");
+        } finally {
+            disk.thaw();
+        }
+    }
+
+    /** Both nodes must say why, the failed one without its disk. */
+    private void assertTakeover(String fault, String cause) throws IOException {
+        long began = System.nanoTime();
+        for (String node : List.of(standby, active)) {
+            site.pair()
+                    .awaitOutput(
+                            node,
+                            "timeout 30 understudy status",
+                            "(?s)is active on %s; %s is online but cannot take over.*/var/lib/understudy"
+                                    .formatted(standby, active));
+            String status = hosts.type(node, "understudy status").replaceAll("\\s+", " ");
+            assertTrue(status.contains(cause), status);
+        }
+        load.assertNothingLost();
+        Timing.record("no write after " + fault, load.outageSince(began), Duration.ofSeconds(7));
     }
 
     @Test

@@ -123,6 +123,10 @@ public final class CastingFile implements AutoCloseable {
         }
     }
 
+    Path directory() {
+        return file.getParent();
+    }
+
     void write(Content content) throws IOException {
         DurableFile.replace(file, PeerJson.write(content));
     }

@@ -45,6 +45,7 @@ final class CastingLoop {
     private static final Duration HOLD_INTERVAL = Duration.ofSeconds(5);
     private static final Duration ORDER_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration GIVE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration STORE_LIMIT = Duration.ofSeconds(3);
 
     private final NodeConfiguration node;
     private final NodeName peer;
@@ -66,6 +67,8 @@ final class CastingLoop {
     /** Unlike the member's, this status outlives a change of the own record. */
     private Optional<CastingStatus> lastAnswer = Optional.empty();
 
+    private volatile Optional<Moment> storingSince = Optional.empty();
+    private volatile Optional<Phrase> diskError = Optional.empty();
     private Moment nextPoll = now();
     private boolean polling;
     private boolean askingLauncher;
@@ -136,6 +139,10 @@ final class CastingLoop {
         input.run();
         if (peering.suffrage().takeFailure()) {
             member.registerFailed();
+        }
+        if (member.isLeftBehind()) {
+            // The record would never be written. Ending the lease needs no disk.
+            leases.revoke(host.failingOver());
         }
         if (peering.suffrage().barred().isEmpty()) {
             member.nextTransition().ifPresent(transition -> disk.run(() -> write(transition)));
@@ -234,7 +241,7 @@ final class CastingLoop {
             CastingFile.Content next =
                     new CastingFile.Content(
                             transition.next(), time, together ? time : before.lastTogether());
-            file.write(next);
+            store(next);
             step(() -> written(next));
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "The casting vote cannot make " + transition, e);
@@ -259,6 +266,27 @@ final class CastingLoop {
         peering.refresh();
         arbiter.run(this::hold);
         listener.accept(transition);
+    }
+
+    private void store(CastingFile.Content next) throws IOException {
+        storingSince = Optional.of(now());
+        try {
+            file.write(next);
+            diskError = Optional.empty();
+        } catch (IOException e) {
+            diskError = Optional.of(Trouble.of(e).phrase());
+            throw e;
+        } finally {
+            storingSince = Optional.empty();
+        }
+    }
+
+    private Optional<Phrase> diskProblem() {
+        return storingSince
+                .filter(since -> now().isAfter(since.plus(STORE_LIMIT)))
+                .map(since -> Phrase.of("heard.disk-hangs"))
+                .or(() -> diskError)
+                .map(why -> Phrase.of("heard.casting-disk", node.name(), file.directory(), why));
     }
 
     private void written(CastingFile.Content next) {
@@ -311,7 +339,7 @@ final class CastingLoop {
                 Optional.ofNullable(lastTogether),
                 host.settings(),
                 lastAnswer,
-                failure.or(host.arbitration()::problem),
+                diskProblem().or(() -> failure).or(host.arbitration()::problem),
                 member.mayAsk(),
                 host.startAloneAfter().get());
     }

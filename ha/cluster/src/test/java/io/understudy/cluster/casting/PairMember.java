@@ -64,6 +64,7 @@ final class PairMember implements SplitListener {
                         node.arbiter().orElseThrow(),
                         new NoArbiter(),
                         () -> true,
+                        instance -> false,
                         Optional::empty));
         peering.followAddresses(new NodeFileAddresses(nodeFile, Map.of()));
         peering.start();

@@ -156,6 +156,7 @@ class WitnessChangesTest {
                     node.arbiter().orElseThrow(),
                     new NoArbiter(Optional.of(new Moment(System.nanoTime())), Optional.empty()),
                     () -> true,
+                    instance -> false,
                     Optional::empty);
         }
 

@@ -323,6 +323,19 @@ public final class CastingMember {
         diskFailed |= record.role() == TOGETHER && peerStatus().isPresent();
     }
 
+    /**
+     * Returns whether the other node has the vote and this one cannot rejoin it, as when its disk
+     * has failed. This node can then record nothing in the ledger.
+     */
+    public boolean isLeftBehind() {
+        return record.role() != ALONE
+                && isWithdrawn()
+                && peerStatus()
+                        .map(CastingStatus::record)
+                        .filter(theirs -> theirs.role() == ALONE && theirs.term() >= record.term())
+                        .isPresent();
+    }
+
     /** Notes that this node is shutting down: it gives the vote if the other node answers. */
     public void stop() {
         stopping = true;

@@ -1,5 +1,6 @@
 package io.understudy.core.explain;
 
+import io.understudy.core.text.Heard;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.view.CastingView;
 import io.understudy.core.view.ClusterView;
@@ -36,13 +37,30 @@ final class CastingSituations {
         return contactMillis(o) < lease.toMillis() + SETTLING_MILLIS;
     }
 
+    /** A move cannot be recorded, and it has not gone on without the record. */
+    static boolean diskBlocksMove(Observed o) {
+        return o.phase("DEACTIVATING")
+                && holds(o, c -> isOfDisk(c.problem() != null ? c.problem() : c.peerProblem()));
+    }
+
+    private static boolean isOfDisk(String problem) {
+        return problem != null && Heard.in(problem).key().equals("heard.casting-disk");
+    }
+
+    static String whileMoveBlocked(Observed o) {
+        return needsOperator(o) ? "next.move-blocked-operator" : "next.move-blocked";
+    }
+
+    /** A failed volume has its own row, which names the directory. */
     static boolean cannotRejoin(Observed o) {
-        return holds(
-                o,
-                c ->
-                        !c.together()
-                                && o.heard(c.peer())
-                                && Math.min(c.sinceMillis(), contactMillis(o)) >= SETTLING_MILLIS);
+        return !o.otherSays("VOLUME_FAILED")
+                && holds(
+                        o,
+                        c ->
+                                !c.together()
+                                        && o.heard(c.peer())
+                                        && Math.min(c.sinceMillis(), contactMillis(o))
+                                                >= SETTLING_MILLIS);
     }
 
     static boolean arbiterLost(Observed o) {

@@ -41,6 +41,7 @@ final class HeadlineValues {
                             values.put("gone", gone);
                             values.put("seen", gone.equals(i.home()) ? i.backup() : i.home());
                         });
+        o.stale().ifPresent(node -> values.put("stale", node));
         values.put("rest", String.join(", ", o.stoppers()));
         LostMember.in(o).ifPresent(lost -> values.putAll(lost.values()));
         ClusterView.Hold hold = i.hold();

@@ -30,6 +30,13 @@ public final class Headlines {
                             .since("LEASE_CLAIMED")
                             .why("why.two-serve")
                             .next("advice.both-active"),
+                    new HeadlineRow("report-stale", ALARM, o -> o.stale().isPresent())
+                            .why("why.report-stale")
+                            .next("next.report-stale"),
+                    new HeadlineRow("move-blocked", ALARM, CastingSituations::diskBlocksMove)
+                            .since("VOLUME_FAILED")
+                            .why("casting.problem")
+                            .next(CastingSituations::whileMoveBlocked),
                     new HeadlineRow("asks-arbiter", BUSY, CastingSituations::asksArbiter)
                             .interruption()
                             .since(Observed.UNSERVED, Observed.SILENCE)

@@ -12,6 +12,9 @@ import java.util.List;
  */
 public record NodeWord(String node, String phase, List<String> stops, String trouble) {
 
+    /** Among the stops of a node that no longer renews what it reports. */
+    public static final String STALE = "REPORT STALE";
+
     /** Takes no stops for none: a node of an older version tells of none. */
     public NodeWord {
         stops = stops == null ? List.of() : List.copyOf(stops);

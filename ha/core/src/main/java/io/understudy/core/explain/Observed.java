@@ -130,6 +130,14 @@ public record Observed(
         return words.stream().anyMatch(w -> w.isStopped(action, obstacle));
     }
 
+    /** A node of the pair that is heard, but whose report is out of date. */
+    Optional<String> stale() {
+        return words.stream()
+                .filter(w -> w.stops().contains(NodeWord.STALE))
+                .map(NodeWord::node)
+                .findFirst();
+    }
+
     boolean otherSays(String obstacle) {
         return words.stream()
                 .anyMatch(w -> w.node().equals(other()) && w.isStopped("TAKE_OVER", obstacle));

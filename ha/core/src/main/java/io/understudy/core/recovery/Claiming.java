@@ -268,6 +268,10 @@ final class Claiming {
         if (t.self().equals(t.settings.home())) {
             return Reason.NORMAL;
         }
+        if (t.s.heardByMain() && t.s.peer.filter(Event.PeerReport::failed).isPresent()) {
+            // The peer could not record why it stopped.
+            return Reason.CRITICAL_SERVICE_DOWN;
+        }
         return t.s.everHeard ? Reason.PEER_DOWN : Reason.PEER_DOWN_DURING_INITIALIZATION;
     }
 

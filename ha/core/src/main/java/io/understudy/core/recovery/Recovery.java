@@ -91,6 +91,23 @@ public final class Recovery {
         return held && Claiming.obstacles(new Turn(settings, rules, supposed, now)).isEmpty();
     }
 
+    /**
+     * Returns whether the instance has failed here, and only the ledger's record of the move keeps
+     * it from a ready peer. The peer would take over just as well after a crash of this node.
+     */
+    public boolean awaitsRecordOfFailover(Situation situation) {
+        return situation.phase == Phase.DEACTIVATING
+                && situation.stage == Stage.RECORD
+                && situation.degraded.isPresent()
+                && situation.move.filter(move -> move.to().equals(settings.peer())).isPresent()
+                && situation.heardByMain()
+                && situation.peer.filter(Event.PeerReport::able).isPresent()
+                && situation
+                        .ledger
+                        .filter(entry -> entry.mayServe(settings.peer(), settings.data().present()))
+                        .isPresent();
+    }
+
     /** Says what keeps this node from taking the instance over, for people. */
     public Set<Obstacle> obstacles(Situation situation, Moment now) {
         return Claiming.obstacles(new Turn(settings, rules, situation.copy(), now));

@@ -49,6 +49,7 @@ final class Seen {
     private boolean cold;
     private String withoutStandby;
     private String assigned;
+    private String stale;
     private CastingView casting;
     private List<String> splits = List.of();
 
@@ -121,6 +122,11 @@ final class Seen {
 
     Seen withoutWitness(CastingView vote) {
         casting = vote;
+        return this;
+    }
+
+    Seen staleReportOf(String node) {
+        stale = node;
         return this;
     }
 
@@ -501,10 +507,12 @@ final class Seen {
         return new NodeWord(
                 part.node(),
                 part.phase(),
-                part.whyNot().stream()
-                        .filter(w -> inSync.size() == 1 || !w.action().equals("SYNC"))
-                        .map(w -> w.action() + " " + w.obstacle())
-                        .toList(),
+                part.node().equals(stale)
+                        ? List.of(NodeWord.STALE)
+                        : part.whyNot().stream()
+                                .filter(w -> inSync.size() == 1 || !w.action().equals("SYNC"))
+                                .map(w -> w.action() + " " + w.obstacle())
+                                .toList(),
                 part.facts().stream()
                         .map(f -> f.values().get("problem"))
                         .filter(Objects::nonNull)

@@ -100,6 +100,42 @@ class TwoServersTest {
         assertEquals(List.of("preview.TAKEN_OVER", "preview.STAYS"), keys(view, "preview."));
     }
 
+    @ParameterizedTest
+    @CsvSource({"GATEWAY, next.move-blocked", "OPERATOR, next.move-blocked-operator"})
+    void aMoveThatAFullDiskBlocksNamesTheNodeAndTheDirectory(String arbiter, String next) {
+        String problem =
+                Phrase.of("heard.casting-disk", "beta", "/data/casting", "No space left on device")
+                        .toString();
+
+        Headline headline =
+                Seen.nobody()
+                        .withoutWitness(together(arbiter, problem, arbiter))
+                        .headline(
+                                Map.of(),
+                                new NodePart("alpha", true, "STANDBY", null, List.of(), List.of()),
+                                new NodePart(
+                                        "beta", true, "DEACTIVATING", null, List.of(), List.of()));
+
+        assertEquals("ALARM", headline.gravity());
+        assertEquals(
+                "nms cannot be moved, because beta cannot write to its disk.",
+                headline.what().text());
+        assertTrue(headline.why().text().contains("/data/casting: No space left on device"));
+        assertEquals(next, headline.next().key());
+    }
+
+    @Test
+    void aReportThatIsNoLongerRenewedIsNeverHealthy() {
+        Headline headline =
+                Seen.serving("alpha")
+                        .from("beta")
+                        .staleReportOf("alpha")
+                        .headline(Map.of(), bothReady());
+
+        assertEquals("ALARM", headline.gravity());
+        assertEquals("The state of nms on alpha is unknown.", headline.what().text());
+    }
+
     @Test
     void differentArbitersAreBothNamed() {
         Headline headline = serving(together("OPERATOR", null, "SHARE")).headline();

@@ -28,6 +28,7 @@ final class PairCasting {
 
     CastingMember member;
     boolean diskFull;
+    boolean diskHangs;
     boolean arbiterLost;
     private Moment nextPoll;
     private CastingRecord peerRecord;
@@ -49,6 +50,10 @@ final class PairCasting {
         node.every(CastingMember.TICK, () -> step(() -> {}));
     }
 
+    boolean cannotWrite() {
+        return diskFull || diskHangs;
+    }
+
     private boolean breaks(CastingMutant rule) {
         return node.sim.mutant == rule;
     }
@@ -56,6 +61,16 @@ final class PairCasting {
     void step(Runnable input) {
         member.observe(node.facts());
         input.run();
+        if (member.isLeftBehind()) {
+            node.member.revoke(
+                    name ->
+                            node.instances.stream()
+                                    .anyMatch(
+                                            i ->
+                                                    i.name.equals(name)
+                                                            && i.awaitsRecordOfFailover()));
+            node.lookAtLeases();
+        }
         member.nextTransition().ifPresent(this::begin);
         member.nextRequest().ifPresent(this::ask);
         if (!node.now().isBefore(nextPoll)) {
@@ -77,7 +92,7 @@ final class PairCasting {
                         step(() -> member.received(status, requested));
                     }
                 });
-        if (member.mayAskLauncher() && node.reachesLauncher() && !peer.diskFull) {
+        if (member.mayAskLauncher() && node.reachesLauncher() && !peer.cannotWrite()) {
             CastingRecord given = peer.record.given();
             peer.record = breaks(CastingMutant.OUT_FIRST) ? peer.record : given;
             node.after(
@@ -98,6 +113,10 @@ final class PairCasting {
         node.after(
                 diskTime(),
                 () -> {
+                    if (diskHangs) {
+                        node.after(POLL_INTERVAL, () -> begin(transition));
+                        return;
+                    }
                     if (diskFull || !prepare(transition)) {
                         step(member::failed);
                         return;

@@ -81,7 +81,13 @@ final class PairFaults {
                             world.chance(0.5)
                                     ? on -> node.gatewayLost = on
                                     : on -> node.casting.arbiterLost = on);
-            case 8 -> toggle("full disk", node, on -> node.casting.diskFull = on);
+            case 8 ->
+                    toggle(
+                            "disk",
+                            node,
+                            world.chance(0.5)
+                                    ? on -> node.casting.diskFull = on
+                                    : on -> node.casting.diskHangs = on);
             case 9 -> toggle("lost lists", node, on -> node.listsLost = on);
             case 10 -> shutDown(node);
             case 11 -> operate(node, OperatorAction.SWITCHOVER, false);

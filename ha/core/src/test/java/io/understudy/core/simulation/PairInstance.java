@@ -14,6 +14,8 @@ import io.understudy.core.recovery.Settings;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
+import io.understudy.core.service.ServiceCondition;
+import io.understudy.core.service.ServiceFacts;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -38,6 +40,7 @@ final class PairInstance {
     private ReplicationMode mode = ReplicationMode.ASYNCHRONOUS;
     private Epoch databaseEpoch = Epoch.NONE;
     private DatabaseFacts observed;
+    private ServiceCondition volume;
     private boolean exists;
     private long wakeAt;
     private long step;
@@ -58,8 +61,10 @@ final class PairInstance {
     void start() {
         situation = Situation.begin(node.now());
         observed = null;
+        volume = ServiceCondition.RUNNING;
         wakeAt = Long.MAX_VALUE;
         post(new Event.Start());
+        node.every(Duration.ofMillis(500), this::observeVolume);
         if (hasData()) {
             node.every(Duration.ofMillis(200), this::writeAndObserve);
         }
@@ -293,6 +298,24 @@ final class PairInstance {
         }
     }
 
+    private void observeVolume() {
+        ServiceCondition now =
+                node.casting.cannotWrite() ? ServiceCondition.FAILED : ServiceCondition.RUNNING;
+        if (now != volume) {
+            volume = now;
+            decide(
+                    new Event.Services(
+                            List.of(
+                                    new ServiceFacts(
+                                            ServiceFacts.DATA_VOLUME,
+                                            true,
+                                            now,
+                                            0,
+                                            Optional.empty(),
+                                            Optional.empty()))));
+        }
+    }
+
     void checkComplete() {
         BitSet missing = (BitSet) history.acknowledged.clone();
         missing.andNot(rows);
@@ -310,6 +333,10 @@ final class PairInstance {
     /** The guard ends whatever serves when this turns false. */
     boolean mayServe() {
         return node.running && situation.held() && situation.validUntil().isAfter(node.now());
+    }
+
+    boolean awaitsRecordOfFailover() {
+        return recovery.awaitsRecordOfFailover(situation);
     }
 
     boolean couldServe() {

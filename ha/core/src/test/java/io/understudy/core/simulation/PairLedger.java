@@ -113,7 +113,7 @@ final class PairLedger {
                 || own.term() != caller.term()) {
             return null;
         }
-        if (node.casting.diskFull) {
+        if (node.casting.cannotWrite()) {
             node.casting.member.registerFailed();
             return null;
         }

@@ -136,6 +136,37 @@ class PairSimulationTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"GATEWAY, false", "GATEWAY, true", "SHARE, false", "SHARE, true", "FENCE, true"})
+    void anActiveNodeWhoseDiskFailsForGoodIsReplaced(Scenario scenario, boolean hangs) {
+        for (long seed = 1; seed <= 30; seed++) {
+            PairSimulation sim = settled(seed, scenario);
+            sim.faults.keepOff();
+            sim.alpha.casting.diskFull = !hangs;
+            sim.alpha.casting.diskHangs = hangs;
+
+            sim.pass(sim.timers.lease().plusSeconds(scenario == Scenario.FENCE ? 12 : 3));
+
+            assertTrue(
+                    sim.beta.instances.stream().allMatch(instance -> instance.serving),
+                    "seed " + seed + ": " + sim.alpha + "; " + sim.beta);
+            sim.beta.instances.forEach(PairInstance::checkComplete);
+        }
+    }
+
+    @Test
+    void aNodeWhoseDiskFailsKeepsServingIfThePeerCannotGetTheVote() {
+        for (long seed = 1; seed <= 30; seed++) {
+            PairSimulation sim = settled(seed, Scenario.OPERATOR);
+            sim.alpha.casting.diskFull = true;
+
+            sim.pass(Duration.ofSeconds(20));
+
+            PairInstance instance = sim.alpha.instances.get(0);
+            assertTrue(instance.serving && instance.mayServe(), "seed " + seed);
+        }
+    }
+
     @Test
     void aNodeThatWakesWhileTheKeeperTakesTheVoteDoesNotTakeItToo() {
         assertOnlyTheMutantDoesHarm(

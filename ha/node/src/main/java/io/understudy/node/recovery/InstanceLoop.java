@@ -43,7 +43,7 @@ public final class InstanceLoop implements AutoCloseable {
     private final Lane lane;
     private final MoveTiming timing;
 
-    private Recovery recovery;
+    private volatile Recovery recovery;
     private ScheduledFuture<?> wake;
     private volatile Situation situation;
     private volatile Optional<String> trouble = Optional.empty();
@@ -118,6 +118,11 @@ public final class InstanceLoop implements AutoCloseable {
 
     boolean wouldReplaceHolder() {
         return recovery.wouldReplaceHolder(situation, now());
+    }
+
+    /** As {@link Recovery#awaitsRecordOfFailover}. */
+    public boolean awaitsRecordOfFailover() {
+        return recovery.awaitsRecordOfFailover(situation);
     }
 
     /** Returns what this node knows of the instance now, laid open for people. */

@@ -17,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -44,14 +45,18 @@ final class Observations {
 
     private static final System.Logger LOG = System.getLogger(Observations.class.getName());
     private static final int ROUNDS_PER_SECOND = 5;
+    private static final long STUCK_NANOS = Duration.ofSeconds(20).toNanos();
 
     private final Map<InstanceName, InstanceLoop> loops;
     private final ScheduledExecutorService timer;
     private final Executor workers;
+    private final LongSupplier nanos;
     private final Runnable changed;
     private final Map<InstanceName, Observed> observed = new ConcurrentHashMap<>();
-    private final Set<InstanceName> observing = ConcurrentHashMap.newKeySet();
+    private final Map<InstanceName, Long> observingSince = new ConcurrentHashMap<>();
+    private final Set<InstanceName> telling = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean sweeping = new AtomicBoolean();
+    private volatile long lastRound;
     private int rounds;
 
     /**
@@ -62,15 +67,25 @@ final class Observations {
             Map<InstanceName, InstanceLoop> loops,
             ScheduledExecutorService timer,
             Executor workers,
+            LongSupplier nanos,
             Runnable changed) {
         this.loops = loops;
         this.timer = timer;
         this.workers = workers;
+        this.nanos = nanos;
+        this.lastRound = nanos.getAsLong();
         this.changed = changed;
     }
 
     Observed of(InstanceName instance) {
         return observed.getOrDefault(instance, Observed.NOTHING);
+    }
+
+    /** Returns false while the timer or an observation is stuck. */
+    boolean isCurrent() {
+        long now = nanos.getAsLong();
+        return now - lastRound < STUCK_NANOS
+                && observingSince.values().stream().allMatch(since -> now - since < STUCK_NANOS);
     }
 
     void forget(InstanceName instance) {
@@ -82,6 +97,7 @@ final class Observations {
      * is told anyway.
      */
     void all() {
+        lastRound = nanos.getAsLong();
         List<InstanceName> quick = new ArrayList<>();
         boolean second = rounds % ROUNDS_PER_SECOND == 0;
         boolean seldom = rounds++ % (ROUNDS_PER_SECOND * secondsApart(loops.size())) == 0;
@@ -125,7 +141,7 @@ final class Observations {
 
     /** One observation of an instance at a time: a database that hangs must not use up workers. */
     void soon(InstanceName instance) {
-        if (!observing.add(instance)) {
+        if (observingSince.putIfAbsent(instance, nanos.getAsLong()) != null) {
             return;
         }
         try {
@@ -134,11 +150,11 @@ final class Observations {
                         try {
                             observe(instance);
                         } finally {
-                            observing.remove(instance);
+                            observingSince.remove(instance);
                         }
                     });
         } catch (RejectedExecutionException full) {
-            observing.remove(instance);
+            observingSince.remove(instance);
         }
     }
 
@@ -148,7 +164,7 @@ final class Observations {
             return;
         }
         InstanceParts parts = loop.parts();
-        parts.tell(loop.situation().lease().holder());
+        tell(instance, loop);
         Observed now = new Observed(parts.databases(), parts.services(), parts.files().facts());
         Observed before = observed.put(instance, now);
         if (!loops.containsKey(instance)) {
@@ -169,6 +185,25 @@ final class Observations {
                 .failsIn()
                 .filter(rest -> rest.compareTo(EVERY) < 0)
                 .ifPresent(rest -> again(instance, rest));
+    }
+
+    /** Writes the services' state file apart from the observation, which a disk must not block. */
+    private void tell(InstanceName instance, InstanceLoop loop) {
+        if (!loop.parts().hasOnBoth() || !telling.add(instance)) {
+            return;
+        }
+        try {
+            workers.execute(
+                    () -> {
+                        try {
+                            loop.parts().tell(loop.situation().lease().holder());
+                        } finally {
+                            telling.remove(instance);
+                        }
+                    });
+        } catch (RejectedExecutionException full) {
+            telling.remove(instance);
+        }
     }
 
     /** A volume counts as failed sooner than at the next round: the outage has begun long ago. */

@@ -59,6 +59,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private static final Duration ABSENCES_EVERY = Duration.ofMillis(200);
     private static final Duration FIGURES_EVERY = Duration.ofSeconds(1);
 
+    private static final int MOST_SECONDS_APART = 10;
     private static final Duration REPORTS_APART = Duration.ofMillis(100);
     private static final Duration NUDGES_APART = Duration.ofMillis(20);
 
@@ -115,7 +116,9 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                         around.nanos());
         this.report = coalesced(REPORTS_APART, reporter::publish);
         this.nudge = coalesced(NUDGES_APART, around.peering().heartbeat()::nudge);
-        this.observations = new Observations(loops, around.timer(), around.workers(), report::ask);
+        this.observations =
+                new Observations(
+                        loops, around.timer(), around.workers(), around.nanos(), report::ask);
         around.leases().whenFreed(name -> loop(name).ifPresent(l -> l.post(new Event.Wake(true))));
         around.peering().heartbeat().listen(around.happenings());
         around.peering().heartbeat().listen(this);
@@ -127,7 +130,8 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     }
 
     private void tellFigures() {
-        if (++sinceFigures >= Observations.secondsApart(loops.size())) {
+        if (++sinceFigures
+                >= Math.min(Observations.secondsApart(loops.size()), MOST_SECONDS_APART)) {
             sinceFigures = 0;
             report.ask();
         }
@@ -486,6 +490,22 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     /** Returns what this node tells of an instance. */
     public Optional<NodeReport.OfInstance> report(InstanceName instance) {
         return loop(instance).map(reporter::of);
+    }
+
+    /** Returns whether the checks of this node's services and databases still come back. */
+    boolean isObserving() {
+        return observations.isCurrent();
+    }
+
+    /** Returns whether what a node reports, this one included, is out of date. */
+    public boolean isReportStale(NodeName node) {
+        if (node.equals(around.node().name())) {
+            return !isObserving();
+        }
+        // The report of a peer that has just come back is fetched in a moment.
+        Moment now = new Moment(around.nanos().getAsLong());
+        return now.isAfter(around.peering().heartbeat().facts(node).since().plus(FIGURES_EVERY))
+                && read.isStale(node, now);
     }
 
     /** Returns the reader of peers' reports. */

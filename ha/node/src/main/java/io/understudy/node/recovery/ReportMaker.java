@@ -44,6 +44,7 @@ final class ReportMaker {
 
     private static final long FIGURES_NANOS = 1_000_000_000L;
 
+    private static final long RENEWAL_NANOS = 10_000_000_000L;
     private static final long GIVING_MILLIS = MoveWatch.LONGEST_WAIT.toMillis();
 
     private final NodeConfiguration node;
@@ -55,6 +56,8 @@ final class ReportMaker {
     private String shape = "";
     private Map<String, NodeReport.OfInstance> published = Map.of();
     private long publishedAt;
+    private long renewal;
+    private long renewedAt;
 
     ReportMaker(
             NodeConfiguration node,
@@ -68,6 +71,7 @@ final class ReportMaker {
         this.recoveries = recoveries;
         this.nanos = nanos;
         this.started = nanos.getAsLong();
+        this.renewedAt = started;
     }
 
     private Map<InstanceName, ServiceRunner> runners() {
@@ -86,12 +90,17 @@ final class ReportMaker {
             matters.append(name).append(essence(of)).append(';');
         }
         long now = nanos.getAsLong();
+        if (now - renewedAt >= RENEWAL_NANOS && recoveries.isObserving()) {
+            renewedAt = now;
+            renewal++;
+        }
+        matters.append(renewal);
         boolean changed = !matters.toString().equals(shape);
         if (changed || now - publishedAt > FIGURES_NANOS && !all.equals(published)) {
             shape = matters.toString();
             publishedAt = now;
             published = all;
-            reports.publish(ReportText.write(new NodeReport(node.role().name(), all)));
+            reports.publish(ReportText.write(new NodeReport(node.role().name(), all, renewal)));
         }
     }
 

@@ -12,8 +12,10 @@ import java.util.Map;
  *
  * @param role the member's role, as in its node file
  * @param instances by instance name
+ * @param renewal rises every few seconds while the node checks its instances; null from release
+ *     f481223b and earlier
  */
-public record NodeReport(String role, Map<String, OfInstance> instances) {
+public record NodeReport(String role, Map<String, OfInstance> instances, Long renewal) {
 
     /**
      * One instance on the node.

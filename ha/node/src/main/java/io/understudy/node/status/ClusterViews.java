@@ -117,6 +117,7 @@ public record ClusterViews(
                 recoveries.loop(i.name()),
                 n -> ofInstance(n, i),
                 this::isHeard,
+                recoveries::isReportStale,
                 maintenance.of(i.name()),
                 voters,
                 vote);

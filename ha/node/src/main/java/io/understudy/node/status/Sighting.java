@@ -53,6 +53,7 @@ final class Sighting {
     private final Optional<Hold> hold;
     private final VoterState voters;
     private final CastingView casting;
+    private final Predicate<NodeName> stale;
     private final Known known;
     private final Optional<NodeName> holder;
     private final PairSituation pair;
@@ -62,6 +63,7 @@ final class Sighting {
      * @param loop this node's, where it has a part in the instance
      * @param told what a node said last of the instance
      * @param heard whether that still counts for how it is now
+     * @param stale whether a node has stopped renewing its report
      * @param casting null with a witness
      */
     Sighting(
@@ -70,10 +72,12 @@ final class Sighting {
             Optional<InstanceLoop> loop,
             Function<NodeName, Optional<NodeReport.OfInstance>> told,
             Predicate<NodeName> heard,
+            Predicate<NodeName> stale,
             Optional<Hold> hold,
             VoterState voters,
             CastingView casting) {
         this.casting = casting;
+        this.stale = stale;
         this.self = self;
         this.instance = instance;
         this.loop = loop;
@@ -134,8 +138,14 @@ final class Sighting {
     }
 
     private NodeWord word(NodeName n) {
-        return seen(n).map(o -> new NodeWord(n.value(), o.phase().name(), o.stops(), o.trouble()))
+        return seen(n).map(o -> new NodeWord(n.value(), o.phase().name(), stops(n, o), o.trouble()))
                 .orElseGet(() -> new NodeWord(n.value(), null, List.of(), null));
+    }
+
+    private List<String> stops(NodeName node, NodeReport.OfInstance report) {
+        return stale.test(node)
+                ? Stream.concat(report.stops().stream(), Stream.of(NodeWord.STALE)).toList()
+                : report.stops();
     }
 
     private Stream<NodeName> nodes() {
