@@ -1,6 +1,5 @@
 package io.understudy.web.timing;
 
-import io.understudy.core.casting.Arbiter;
 import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timer;
 import io.understudy.node.face.RefusedException;
@@ -18,7 +17,6 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
@@ -58,10 +56,7 @@ public class TimerResource {
             }
             written.put(one.getKey(), value);
         }
-        Optional<Arbiter> arbiter =
-                source.ifPresent()
-                        .map(node -> node.status().view().casting())
-                        .map(casting -> Arbiter.valueOf(casting.configured()));
-        return TimersView.of(written, arbiter);
+        return TimersView.of(
+                written, source.ifPresent().flatMap(node -> node.status().leastLease()));
     }
 }

@@ -1,12 +1,12 @@
 package io.understudy.web.timing;
 
-import io.understudy.core.casting.Arbiter;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.TimerArithmetic.Finding;
 import io.understudy.core.timing.TimerTrial;
 import io.understudy.core.timing.Timers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,8 +77,8 @@ public record TimersView(List<Bounds> timers, List<Unsound> problems, List<Pause
     @Schema(name = "Summand")
     public record Summand(String name, long millis) {}
 
-    static TimersView of(Map<String, String> written, Optional<Arbiter> arbiter) {
-        TimerTrial trial = TimerTrial.of(written, arbiter);
+    static TimersView of(Map<String, String> written, Optional<Duration> leastLease) {
+        TimerTrial trial = TimerTrial.of(written, leastLease);
         return new TimersView(
                 Stream.of(Timer.values()).filter(Timer::ofGroup).map(TimersView::bounds).toList(),
                 trial.findings().stream().map(Unsound::of).toList(),

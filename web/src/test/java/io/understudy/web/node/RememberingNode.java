@@ -60,6 +60,7 @@ import io.understudy.node.face.Services;
 import io.understudy.node.face.ShapeView;
 import io.understudy.node.face.Status;
 import io.understudy.node.face.Witnesses;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -486,6 +487,11 @@ public final class RememberingNode
     @Override
     public Optional<Timers> timers(InstanceName instance) {
         return knows(instance) ? Optional.of(Timers.CLASSIC) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Duration> leastLease() {
+        return Optional.empty();
     }
 
     @Override

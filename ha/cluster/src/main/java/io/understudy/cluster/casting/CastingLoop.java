@@ -127,6 +127,7 @@ final class CastingLoop {
                 beats.mainLost(),
                 leases.summary(peer),
                 lastBeat.isEmpty() && host.couldServe().getAsBoolean(),
+                host.settings().fenceTimeInForce(),
                 lastBeat.isEmpty() ? host.startAloneAfter().get() : Optional.empty());
     }
 

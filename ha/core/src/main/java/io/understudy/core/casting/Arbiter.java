@@ -13,9 +13,16 @@ public enum Arbiter {
     /** The node that has powered the other one off takes the vote. */
     FENCE;
 
+    /**
+     * How long a fence device may take to power a host off, unless the node file says otherwise.
+     */
+    public static final Duration DEFAULT_FENCE_TIME = Duration.ofSeconds(10);
+
     /** Returns the shortest lease within which a holder can win the vote. */
-    public Duration leastLease() {
-        return Duration.ofSeconds(this == FENCE ? 30 : 3);
+    public Duration leastLease(Duration fenceTime) {
+        return this == FENCE
+                ? otherDelay(fenceTime).plus(fenceTime).plusSeconds(5)
+                : Duration.ofSeconds(3);
     }
 
     /** Returns the silence after which the keeper asks. */
@@ -23,18 +30,13 @@ public enum Arbiter {
         return Duration.ofSeconds(this == FENCE ? 5 : 1);
     }
 
-    /** Returns the silence after which the other node asks, if it serves. */
-    Duration otherDelay() {
-        return Duration.ofMillis(this == FENCE ? 15_000 : 1_600);
+    /** Returns the silence after which the other node asks, if it serves: the keeper is done. */
+    Duration otherDelay(Duration fenceTime) {
+        return keeperDelay().plus(this == FENCE ? fenceTime : Duration.ofMillis(600));
     }
 
     /** Returns the longest pause of a node that its peer cannot have acted on. */
     Duration longestPause() {
         return Duration.ofMillis(this == FENCE ? 3_000 : 600);
-    }
-
-    /** Returns whether the arbiter keeps no record of a term's winner. */
-    boolean isStateless() {
-        return this == GATEWAY || this == FENCE;
     }
 }

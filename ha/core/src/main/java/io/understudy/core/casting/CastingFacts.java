@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param mainLost its heartbeat arrives by the direct link only
  * @param leases this node's leases and votes
  * @param couldServe this node would start an instance if it had a majority
+ * @param fenceTime how long the fence device may take
  * @param startAloneAfter how long a node that has started waits for the other; empty: for ever
  */
 public record CastingFacts(
@@ -22,4 +23,5 @@ public record CastingFacts(
         boolean mainLost,
         LeaseSummary leases,
         boolean couldServe,
+        Duration fenceTime,
         Optional<Duration> startAloneAfter) {}

@@ -46,6 +46,7 @@ public final class CastingMember {
     private Moment nextWrite;
     private Moment nextJoin;
     private Moment idleSince;
+    private Moment servedAt;
     private boolean needsNewTerm;
     private boolean diskFailed;
     private boolean stopping;
@@ -82,6 +83,7 @@ public final class CastingMember {
         this.nextWrite = facts.now();
         this.nextJoin = facts.now();
         this.idleSince = facts.now();
+        this.servedAt = facts.now();
         // The previous process may have won this term and ended before it could record that.
         this.needsNewTerm = true;
     }
@@ -90,6 +92,9 @@ public final class CastingMember {
     public void observe(CastingFacts present) {
         facts = present;
         peer.observe(facts, record.arbiter(), isKeeper());
+        if (facts.leases().serving()) {
+            servedAt = facts.now();
+        }
         if (facts.leases().serving() || peerStatus().filter(CastingStatus::serving).isEmpty()) {
             idleSince = facts.now();
         }
@@ -277,7 +282,27 @@ public final class CastingMember {
         boolean goesFirst = isKeeper() || peer.isWithdrawn(facts.now());
         return mayAsk()
                 && !peer.hasJustResumed(facts.now())
-                && ArbiterSchedule.isDue(record.arbiter(), goesFirst, absence(), facts);
+                && !yieldsToConnectedPeer()
+                && ArbiterSchedule.isDue(record.arbiter(), goesFirst, waited(), facts);
+    }
+
+    /** With a share, a node without its gateway asks last, so that a connected node wins. */
+    private boolean yieldsToConnectedPeer() {
+        return record.arbiter() == Arbiter.SHARE
+                && facts.gatewaySince().isEmpty()
+                && peer.hadGateway()
+                && !peer.isWithdrawn(facts.now())
+                && !ArbiterSchedule.isDueWithoutGateway(
+                        record.arbiter(), absence(), facts.now().since(servedAt), facts);
+    }
+
+    /** Nobody is fenced for a silence during which this node had lost its gateway. */
+    private Duration waited() {
+        return facts.gatewaySince()
+                .filter(since -> record.arbiter() == Arbiter.FENCE)
+                .map(facts.now()::since)
+                .filter(connected -> connected.compareTo(absence()) < 0)
+                .orElseGet(this::absence);
     }
 
     /** Returns whether this node could take the vote without an operator if the other were lost. */
@@ -288,10 +313,18 @@ public final class CastingMember {
         if (record.arbiter() == Arbiter.OPERATOR) {
             return rules.winsWithoutArbiter(isKeeper());
         }
-        return record.arbiter() == configured
-                && facts.gatewaySince()
-                        .filter(since -> rules.mayAsk(configured, peer.isUnbroken(since)))
+        if (record.arbiter() != configured) {
+            return false;
+        }
+        return configured == Arbiter.SHARE
+                || facts.gatewaySince()
+                        .filter(since -> rules.mayAsk(isUnbroken(since)))
                         .isPresent();
+    }
+
+    /** A gap in the gateway's answers cannot hide a vote won by fencing: that ends this process. */
+    private boolean isUnbroken(Moment gatewaySince) {
+        return configured == Arbiter.FENCE ? peer.isUnbroken() : peer.isUnbroken(gatewaySince);
     }
 
     /** Takes an operator's order to take the vote; empty if it is accepted and not yet written. */

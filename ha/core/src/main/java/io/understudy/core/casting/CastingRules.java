@@ -31,8 +31,8 @@ class CastingRules {
     }
 
     /** UNBROKEN. A stateless arbiter is asked only by a node that cannot have been left behind. */
-    boolean mayAsk(Arbiter arbiter, boolean unbroken) {
-        return unbroken || !arbiter.isStateless();
+    boolean mayAsk(boolean unbroken) {
+        return unbroken;
     }
 
     /** ONE_ATTEMPT. A node does not report itself ready while it may win the vote. */

@@ -28,6 +28,7 @@ final class PeerTracker {
     private Moment resumedAt;
     private Moment recordChangedAt;
     private boolean everHeard;
+    private boolean hadGateway = true;
 
     PeerTracker(Moment started) {
         statusAt = started;
@@ -61,6 +62,7 @@ final class PeerTracker {
         }
         status = Optional.of(theirs);
         statusAt = requested;
+        hadGateway = theirs.gateway();
         withdrawnSince =
                 theirs.withdrawn() ? withdrawnSince.or(() -> Optional.of(now)) : Optional.empty();
         if (theirs.record().role() == CastingRole.ALONE || theirs.record().term() > ours.term()) {
@@ -95,12 +97,19 @@ final class PeerTracker {
         return status(now).filter(CastingStatus::withdrawn).isPresent();
     }
 
-    /**
-     * Returns whether this node has run and had its gateway since it last found the other ready.
-     */
+    /** Returns whether this node has run without a pause since it last found the other ready. */
+    boolean isUnbroken() {
+        return readyAt.filter(at -> !at.isBefore(resumedAt)).isPresent();
+    }
+
+    /** Returns whether this node has also had its gateway since then. */
     boolean isUnbroken(Moment gatewaySince) {
-        return readyAt.filter(at -> !at.isBefore(resumedAt) && !at.isBefore(gatewaySince))
-                .isPresent();
+        return isUnbroken() && !readyAt.orElseThrow().isBefore(gatewaySince);
+    }
+
+    /** Returns whether the other node had its gateway when it last answered. */
+    boolean hadGateway() {
+        return hadGateway;
     }
 
     boolean hasJustResumed(Moment now) {

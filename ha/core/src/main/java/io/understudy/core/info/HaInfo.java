@@ -105,7 +105,7 @@ public final class HaInfo {
                         "failover-wait-seconds",
                         wait(
                                 node.arbiter()
-                                        .map(a -> group.timers().forArbiter(a.kind()))
+                                        .map(a -> group.timers().withLeastLease(a.leastLease()))
                                         .orElse(group.timers())))
                 .add("database-name", databases(group, DatabaseConfiguration::name))
                 .add("database-port", databases(group, d -> Integer.toString(d.port())))

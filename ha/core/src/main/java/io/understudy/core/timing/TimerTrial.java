@@ -1,6 +1,5 @@
 package io.understudy.core.timing;
 
-import io.understudy.core.casting.Arbiter;
 import io.understudy.core.text.Phrase;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.timing.TimerArithmetic.Finding;
@@ -30,9 +29,9 @@ public record TimerTrial(List<Finding> findings, List<Outage> outages) {
      *
      * @param written by the keys of {@link Timer#keys()}, as in a group file; what is not there is
      *     as {@link Timers#of} says
-     * @param arbiter empty with a witness
+     * @param leastLease the arbiter's; empty with a witness
      */
-    public static TimerTrial of(Map<String, String> written, Optional<Arbiter> arbiter) {
+    public static TimerTrial of(Map<String, String> written, Optional<Duration> leastLease) {
         List<Finding> unreadable = new ArrayList<>();
         Map<Timer, Duration> durations = new EnumMap<>(Timer.class);
         for (Timer timer : Timer.values()) {
@@ -52,7 +51,7 @@ public record TimerTrial(List<Finding> findings, List<Outage> outages) {
             return new TimerTrial(unreadable, List.of());
         }
         Timers timers = Timers.of(durations);
-        Timers inForce = arbiter.map(timers::forArbiter).orElse(timers);
+        Timers inForce = leastLease.map(timers::withLeastLease).orElse(timers);
         List<Finding> findings = TimerArithmetic.check(timers);
         return findings.isEmpty()
                 ? new TimerTrial(
@@ -60,7 +59,7 @@ public record TimerTrial(List<Finding> findings, List<Outage> outages) {
                         Arrays.stream(Outage.Fault.values())
                                 .filter(
                                         fault ->
-                                                arbiter.isEmpty()
+                                                leastLease.isEmpty()
                                                         || fault != Outage.Fault.WITNESS_LOST)
                                 .map(fault -> Outage.of(fault, inForce))
                                 .toList())

@@ -1,6 +1,5 @@
 package io.understudy.core.timing;
 
-import io.understudy.core.casting.Arbiter;
 import io.understudy.core.lease.Leases;
 import io.understudy.core.time.DurationText;
 import java.time.Duration;
@@ -166,10 +165,8 @@ public record Timers(
     }
 
     /** Returns the timers of a pair without a witness, whose lease must outlast the arbitration. */
-    public Timers forArbiter(Arbiter arbiter) {
-        return lease.compareTo(arbiter.leastLease()) >= 0
-                ? this
-                : with(Map.of(Timer.LEASE, arbiter.leastLease()));
+    public Timers withLeastLease(Duration least) {
+        return lease.compareTo(least) >= 0 ? this : with(Map.of(Timer.LEASE, least));
     }
 
     /** Returns every timer of a group under its key, as a group file has it. */

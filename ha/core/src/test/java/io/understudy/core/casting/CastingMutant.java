@@ -58,7 +58,7 @@ public enum CastingMutant {
     UNBROKEN(
             new CastingRules() {
                 @Override
-                boolean mayAsk(Arbiter arbiter, boolean unbroken) {
+                boolean mayAsk(boolean unbroken) {
                     return true;
                 }
             }),

@@ -210,6 +210,7 @@ final class PairNode extends SimHost {
                 mainLost,
                 member.summary(peer().id, now()),
                 !heard && instances.stream().anyMatch(PairInstance::couldServe),
+                sim.fenceTime,
                 Optional.empty());
     }
 

@@ -46,6 +46,7 @@ final class PairSimulation {
     final World world;
     final Scenario scenario;
     final CastingMutant mutant;
+    final Duration fenceTime;
     final Timers timers;
     final boolean directLink;
     final PairNode alpha;
@@ -68,7 +69,11 @@ final class PairSimulation {
         this.scenario = scenario;
         this.mutant = mutant;
         Duration lease = Duration.ofSeconds(world.chance(0.25) ? 9 : 1);
-        this.timers = Timers.FAST.with(Map.of(Timer.LEASE, lease)).forArbiter(scenario.arbiter());
+        this.fenceTime = Arbiter.DEFAULT_FENCE_TIME.plusSeconds(seed % 4 == 0 ? 8 : 0);
+        this.timers =
+                Timers.FAST
+                        .with(Map.of(Timer.LEASE, lease))
+                        .withLeastLease(scenario.arbiter().leastLease(fenceTime));
         this.directLink = world.chance(0.2);
         this.alpha = new PairNode(this, NODES.get(0));
         this.beta = new PairNode(this, NODES.get(1));

@@ -154,6 +154,49 @@ class PairSimulationTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "SHARE, true, 0",
+        "SHARE, false, 0",
+        "SHARE, true, 1",
+        "FENCE, true, 1",
+        "FENCE, false, 1"
+    })
+    void theSurvivorServesAlthoughItLosesItsGatewayToo(
+            Scenario scenario, boolean wasActive, int gapSeconds) {
+        for (long seed = 1; seed <= 20; seed++) {
+            PairSimulation sim = settled(seed, scenario);
+            PairNode survivor = wasActive ? sim.alpha : sim.beta;
+            sim.faults.keepOff();
+
+            survivor.peer().kill(true);
+            survivor.gatewayLost = true;
+            if (gapSeconds > 0) {
+                sim.pass(Duration.ofSeconds(gapSeconds));
+                survivor.gatewayLost = false;
+            }
+            sim.pass(sim.timers.lease().multipliedBy(2).plusSeconds(4));
+
+            assertTrue(
+                    survivor.instances.stream().allMatch(instance -> instance.serving),
+                    "seed " + seed + ": " + survivor);
+        }
+    }
+
+    @Test
+    void withAShareTheNodeThatStillHasItsGatewayWins() {
+        for (long seed = 1; seed <= 50; seed++) {
+            PairSimulation sim = settled(seed, Scenario.SHARE);
+
+            sim.alpha.gatewayLost = true;
+            sim.world.cut("alpha", "beta");
+            sim.world.cut("beta", "alpha");
+            sim.pass(sim.timers.lease().plusSeconds(5));
+
+            assertEquals(CastingRole.ALONE, sim.beta.casting.record.role(), "seed " + seed);
+        }
+    }
+
     @Test
     void aNodeWhoseDiskFailsKeepsServingIfThePeerCannotGetTheVote() {
         for (long seed = 1; seed <= 30; seed++) {

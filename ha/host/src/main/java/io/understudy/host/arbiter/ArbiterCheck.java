@@ -20,8 +20,7 @@ public final class ArbiterCheck {
         if (settings.kind() == Arbiter.SHARE) {
             Share.of(node, 0).orElseThrow().check();
         } else if (settings.kind() == Arbiter.FENCE) {
-            FenceFiles.agent(settings.fenceAgent().orElseThrow(), settings.fenceOptionsFile())
-                    .requireOn();
+            FenceFiles.agent(settings).requireOn();
         }
     }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
  * never on its command line. Every call blocks within a limit.
  */
 public final class FenceAgent {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LEAST_LIMIT = Duration.ofSeconds(60);
     private static final int STATUS_OFF = 2;
     private static final Pattern SECRET = Pattern.compile("(?i)pass|secret|token|key|community");
     private static final List<String> DIRECTORIES =
@@ -28,14 +29,24 @@ public final class FenceAgent {
 
     private final String name;
     private final Map<String, String> options;
+    private final Duration fenceTime;
     private final Duration limit;
 
-    /** Takes the agent's name or path, and options without {@code action}. */
-    public FenceAgent(String name, Map<String, String> options) {
-        this(name, options, LIMIT);
+    /**
+     * Takes the agent's name or path, and options without {@code action}.
+     *
+     * @param fenceTime how long the timers allow for powering the target off
+     */
+    public FenceAgent(String name, Map<String, String> options, Duration fenceTime) {
+        this(
+                name,
+                options,
+                fenceTime,
+                Collections.max(List.of(LEAST_LIMIT, fenceTime.multipliedBy(2))));
     }
 
-    FenceAgent(String name, Map<String, String> options, Duration limit) {
+    FenceAgent(String name, Map<String, String> options, Duration fenceTime, Duration limit) {
+        this.fenceTime = fenceTime;
         this.name = name;
         this.options = new TreeMap<>(options);
         this.limit = limit;
@@ -44,6 +55,10 @@ public final class FenceAgent {
     /** Returns the agent's name or path. */
     public String name() {
         return name;
+    }
+
+    Duration fenceTime() {
+        return fenceTime;
     }
 
     /** Identifies agent and target. Secrets are left out, so a new password changes nothing. */

@@ -1,11 +1,13 @@
 package io.understudy.host.arbiter;
 
+import io.understudy.core.casting.Arbiter;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.process.PhrasedException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Proves that a fence agent powers off the other node, and records the result for its options. */
@@ -18,7 +20,7 @@ public final class FenceDrill {
     }
 
     /**
-     * Powers the other host off, checks that it is silent, and powers it on again.
+     * Powers the other host off, checks that it is silent in time, and powers it on again.
      *
      * @param peerAnswers tests the other host without the agent
      * @param whileOff runs before the power returns
@@ -33,12 +35,18 @@ public final class FenceDrill {
             throw new AccessDeniedException(result.file().toString());
         }
         try {
+            long began = System.nanoTime();
             agent.power(false);
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
             if (peerAnswers.getAsBoolean()) {
                 throw fail(agent);
             }
-            result.store("passed " + agent.fingerprint());
+            boolean inTime = took.compareTo(agent.fenceTime()) <= 0;
+            result.store(inTime ? passed(agent) : "slow " + agent.fingerprint());
             whileOff.run();
+            if (!inTime) {
+                throw tooSlow(agent, took);
+            }
         } finally {
             agent.power(true);
         }
@@ -47,7 +55,7 @@ public final class FenceDrill {
     /** Checks that the last drill with this agent and target has passed. */
     public void requirePassed(FenceAgent agent) throws PhrasedException {
         requireNotFailed(agent);
-        if (!result.is("passed " + agent.fingerprint())) {
+        if (!result.is(passed(agent))) {
             throw new PhrasedException(Phrase.of("heard.arbiter.drill-missing", agent.name()));
         }
     }
@@ -63,6 +71,23 @@ public final class FenceDrill {
     public PhrasedException fail(FenceAgent agent) throws IOException {
         result.store("failed " + agent.fingerprint());
         return failure(agent);
+    }
+
+    /** A drill counts for one fence time. Earlier releases recorded none, and had the default. */
+    private static String passed(FenceAgent agent) {
+        boolean usual = agent.fenceTime().equals(Arbiter.DEFAULT_FENCE_TIME);
+        return "passed " + agent.fingerprint() + (usual ? "" : " " + agent.fenceTime());
+    }
+
+    private static PhrasedException tooSlow(FenceAgent agent, Duration took) {
+        long seconds = took.toSeconds() + 1;
+        return new PhrasedException(
+                Phrase.of(
+                        "heard.arbiter.drill-slow",
+                        agent.name(),
+                        seconds,
+                        agent.fenceTime().toSeconds(),
+                        seconds * 3 / 2));
     }
 
     private static PhrasedException failure(FenceAgent agent) {

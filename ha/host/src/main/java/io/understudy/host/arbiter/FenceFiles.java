@@ -1,5 +1,6 @@
 package io.understudy.host.arbiter;
 
+import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.process.PhrasedException;
@@ -26,10 +27,12 @@ public final class FenceFiles {
     private FenceFiles() {}
 
     /** Returns the agent with the options that the file has now. */
-    public static FenceAgent agent(String agent, Optional<String> optionsFile)
-            throws PhrasedException {
+    public static FenceAgent agent(ArbiterSettings settings) throws PhrasedException {
+        Optional<String> file = settings.fenceOptionsFile();
         return new FenceAgent(
-                agent, optionsFile.isPresent() ? options(Path.of(optionsFile.get())) : Map.of());
+                settings.fenceAgent().orElseThrow(),
+                file.isPresent() ? options(Path.of(file.get())) : Map.of(),
+                settings.fenceTimeInForce());
     }
 
     private static Map<String, String> options(Path file) throws PhrasedException {

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FenceAgentTest {
+    private static final Duration TIME = Duration.ofSeconds(10);
+
     @TempDir Path directory;
 
     private String script(String body) throws IOException {
@@ -28,7 +30,8 @@ class FenceAgentTest {
     @Tag("full")
     void debianAgentPowersItsTargetOff() throws Exception {
         Path power = Files.writeString(directory.resolve("power"), "on");
-        FenceAgent agent = new FenceAgent("fence_dummy", Map.of("status_file", power.toString()));
+        FenceAgent agent =
+                new FenceAgent("fence_dummy", Map.of("status_file", power.toString()), TIME);
         agent.requireOn();
         agent.power(false);
         assertEquals("off", Files.readString(power));
@@ -37,12 +40,40 @@ class FenceAgentTest {
 
     @Test
     void missingHangingAndIneffectiveAgentsFail() throws Exception {
-        assertFails("fence-missing", new FenceAgent(directory + "/none", Map.of())::isOn);
+        assertFails("fence-missing", new FenceAgent(directory + "/none", Map.of(), TIME)::isOn);
         assertFails(
-                "fence-no-effect", () -> new FenceAgent(script("exit 0"), Map.of()).power(false));
+                "fence-no-effect",
+                () -> new FenceAgent(script("exit 0"), Map.of(), TIME).power(false));
         assertFails(
                 "fence-hangs",
-                new FenceAgent(script("exec sleep 60"), Map.of(), Duration.ofMillis(200))::isOn);
+                new FenceAgent(script("exec sleep 60"), Map.of(), TIME, Duration.ofMillis(200))
+                        ::isOn);
+    }
+
+    @Test
+    void aDrillPassesOnlyIfTheDeviceFitsTheFenceTime() throws Exception {
+        Path plug = Files.createFile(directory.resolve("plug"));
+        String device =
+                script(
+                        """
+                        cd "${0%/*}" && eval "$(cat)"
+                        case $action in
+                            on) : >plug ;;
+                            off) sleep 0.3; rm plug ;;
+                            status) [ -e plug ] || exit 2 ;;
+                        esac""");
+        FenceAgent hurried = new FenceAgent(device, Map.of(), Duration.ofMillis(100));
+        FenceAgent patient = new FenceAgent(device, Map.of(), Duration.ofMinutes(1));
+        FenceDrill drill = new FenceDrill(directory);
+
+        assertFails("drill-slow", () -> drill.run(hurried, () -> Files.exists(plug), () -> {}));
+        assertTrue(Files.exists(plug), "the power is back");
+        drill.requireNotFailed(hurried);
+        assertFails("drill-missing", () -> drill.requirePassed(hurried));
+
+        drill.run(patient, () -> Files.exists(plug), () -> {});
+        drill.requirePassed(patient);
+        assertFails("drill-missing", () -> drill.requirePassed(hurried));
     }
 
     @Test
@@ -51,7 +82,8 @@ class FenceAgentTest {
                 new FenceAgent(
                         script(
                                 "echo arguments=$# environment=$(env | grep -c hunter2) $(cat); exit 1"),
-                        Map.of("password", "hunter2"));
+                        Map.of("password", "hunter2"),
+                        TIME);
         String message = assertThrows(PhrasedException.class, agent::isOn).getMessage();
         assertTrue(
                 message.contains("arguments=0 environment=0 action=status password=***"), message);

@@ -58,12 +58,7 @@ public final class Arbiters {
                                     node.name(),
                                     peer,
                                     data);
-                    case FENCE ->
-                            new FencePolicy(
-                                    settings.fenceAgent().orElseThrow(),
-                                    settings.fenceOptionsFile(),
-                                    peer,
-                                    data);
+                    case FENCE -> new FencePolicy(settings, peer, data);
                     case OPERATOR -> term -> ArbiterAnswer.UNAVAILABLE;
                 };
         return new MonitoredArbiter(

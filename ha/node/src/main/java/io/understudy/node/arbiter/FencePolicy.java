@@ -1,6 +1,7 @@
 package io.understudy.node.arbiter;
 
 import io.understudy.core.casting.ArbiterAnswer;
+import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.arbiter.FenceAgent;
 import io.understudy.host.arbiter.FenceDrill;
@@ -15,24 +16,22 @@ import java.util.Optional;
  * already off succeeds too, so the agent is used only after it has reported the running node as on.
  */
 final class FencePolicy implements ArbiterPolicy {
-    private final String name;
-    private final Optional<String> optionsFile;
+    private final ArbiterSettings settings;
     private final ArbiterPeer peer;
     private final FenceDrill drill;
 
     /** The fingerprint of the agent that has reported the running node as on. */
     private volatile String verified = "";
 
-    FencePolicy(String name, Optional<String> optionsFile, ArbiterPeer peer, Path data) {
-        this.name = name;
-        this.optionsFile = optionsFile;
+    FencePolicy(ArbiterSettings settings, ArbiterPeer peer, Path data) {
+        this.settings = settings;
         this.peer = peer;
         drill = new FenceDrill(data);
     }
 
     @Override
     public ArbiterAnswer ask(long term) throws IOException {
-        FenceAgent agent = FenceFiles.agent(name, optionsFile);
+        FenceAgent agent = FenceFiles.agent(settings);
         requireTrusted(agent);
         agent.power(false);
         if (peer.answers()) {
@@ -44,14 +43,14 @@ final class FencePolicy implements ArbiterPolicy {
 
     @Override
     public void check() throws IOException {
-        FenceAgent agent = FenceFiles.agent(name, optionsFile);
+        FenceAgent agent = FenceFiles.agent(settings);
         boolean ranBefore = peer.answers();
         boolean on = agent.isOn();
         if (ranBefore && on) {
             verified = agent.fingerprint();
         } else if (ranBefore && peer.answers()) {
             verified = "";
-            throw new PhrasedException(Phrase.of("heard.arbiter.fence-wrong", name));
+            throw new PhrasedException(Phrase.of("heard.arbiter.fence-wrong", agent.name()));
         }
         requireTrusted(agent);
     }
@@ -59,14 +58,14 @@ final class FencePolicy implements ArbiterPolicy {
     private void requireTrusted(FenceAgent agent) throws PhrasedException {
         drill.requireNotFailed(agent);
         if (!verified.equals(agent.fingerprint())) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.fence-unverified", name));
+            throw new PhrasedException(Phrase.of("heard.arbiter.fence-unverified", agent.name()));
         }
     }
 
     @Override
     public Optional<Phrase> warning() {
         try {
-            drill.requirePassed(FenceFiles.agent(name, optionsFile));
+            drill.requirePassed(FenceFiles.agent(settings));
             return Optional.empty();
         } catch (PhrasedException e) {
             return Optional.of(PhrasedException.of(e));

@@ -2,6 +2,8 @@ package io.understudy.node.face;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.ClusterView;
+import java.time.Duration;
+import java.util.Optional;
 
 /** How the instances, the members and this node are now. */
 public interface Status {
@@ -26,4 +28,7 @@ public interface Status {
 
     /** Returns what a supervisor or load balancer asks. Never blocks. */
     Readiness readiness();
+
+    /** Returns the shortest lease that the arbiter allows; empty with a witness. */
+    Optional<Duration> leastLease();
 }

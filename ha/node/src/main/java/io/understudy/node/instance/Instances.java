@@ -1,7 +1,6 @@
 package io.understudy.node.instance;
 
 import io.understudy.cluster.member.Peering;
-import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Protection;
 import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
@@ -38,6 +37,7 @@ import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -80,14 +80,14 @@ public record Instances(
             NodeName self,
             GroupConfiguration group,
             InstanceConfiguration instance,
-            Optional<Arbiter> arbiter) {
+            Optional<Duration> leastLease) {
         Timers timers = group.timers().forInstances(group.instances().size());
         return new Settings(
                 self,
                 instance.name(),
                 instance.home(),
                 instance.backup(),
-                arbiter.map(timers::forArbiter).orElse(timers),
+                leastLease.map(timers::withLeastLease).orElse(timers),
                 group.failover() == GroupConfiguration.Mode.AUTOMATIC,
                 group.fallback() == GroupConfiguration.Mode.AUTOMATIC,
                 data(instance),

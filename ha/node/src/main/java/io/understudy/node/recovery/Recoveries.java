@@ -5,7 +5,6 @@ import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.report.Report;
 import io.understudy.cluster.votes.LeaseVotes;
-import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.ArbiterSettings;
@@ -167,12 +166,13 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         configured = groups;
         Set<InstanceName> wanted = new HashSet<>();
         NodeName self = around.node().name();
-        Optional<Arbiter> arbiter = around.peering().node().arbiter().map(ArbiterSettings::kind);
+        Optional<Duration> leastLease =
+                around.peering().node().arbiter().map(ArbiterSettings::leastLease);
         for (GroupConfiguration group : groups) {
             for (InstanceConfiguration instance : group.instances()) {
                 if (instance.concerns(self)) {
                     wanted.add(instance.name());
-                    place(Instances.settings(self, group, instance, arbiter), group, instance);
+                    place(Instances.settings(self, group, instance, leastLease), group, instance);
                 }
             }
         }

@@ -55,9 +55,11 @@ public final class CastingViews {
 
     /** Returns the timers with the least lease that the arbiter needs. */
     Timers inForce(Timers configured) {
-        return casting.state()
-                .map(state -> configured.forArbiter(state.settings().kind()))
-                .orElse(configured);
+        return leastLease().map(configured::withLeastLease).orElse(configured);
+    }
+
+    Optional<Duration> leastLease() {
+        return casting.state().map(state -> state.settings().leastLease());
     }
 
     private CastingView view(CastingState state) {

@@ -30,6 +30,7 @@ import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.report.NodeReport;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -136,6 +137,11 @@ public record ClusterViews(
     @Override
     public boolean standby(InstanceName instance) {
         return recoveries.loop(instance).map(l -> l.situation().able()).orElse(false);
+    }
+
+    @Override
+    public Optional<Duration> leastLease() {
+        return casting.leastLease();
     }
 
     @Override

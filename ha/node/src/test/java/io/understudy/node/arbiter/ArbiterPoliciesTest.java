@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.casting.Arbiter;
 import io.understudy.core.casting.ArbiterAnswer;
+import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.arbiter.FenceDrill;
@@ -83,15 +85,22 @@ class ArbiterPoliciesTest {
     }
 
     private FencePolicy fence() {
-        return new FencePolicy(data + "/agent", Optional.of(data + "/options"), peer, data);
+        return new FencePolicy(fenceSettings(), peer, data);
+    }
+
+    private ArbiterSettings fenceSettings() {
+        return new ArbiterSettings(
+                Arbiter.FENCE,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(data + "/agent"),
+                Optional.of(data + "/options"),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private void drill() throws IOException {
-        new FenceDrill(data)
-                .run(
-                        FenceFiles.agent(data + "/agent", Optional.of(data + "/options")),
-                        peerRuns,
-                        () -> {});
+        new FenceDrill(data).run(FenceFiles.agent(fenceSettings()), peerRuns, () -> {});
     }
 
     private boolean isPowered() {

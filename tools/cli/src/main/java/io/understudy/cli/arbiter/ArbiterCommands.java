@@ -83,9 +83,10 @@ public final class ArbiterCommands {
         }
 
         final FenceAgent agent(ArbiterSettings settings) throws PhrasedException {
-            return FenceFiles.agent(
-                    settings.fenceAgent().orElseThrow(() -> lacks("cluster.fence-agent")),
-                    settings.fenceOptionsFile());
+            if (settings.fenceAgent().isEmpty()) {
+                throw lacks("cluster.fence-agent");
+            }
+            return FenceFiles.agent(settings);
         }
     }
 
@@ -124,11 +125,6 @@ public final class ArbiterCommands {
     static final class Drill extends Local {
         private static final int CONNECT_MILLIS = 2_000;
 
-        /**
-         * A running node fences its silent peer within this time, and would undo an earlier "on".
-         */
-        private static final Duration OFF_TIME = Arbiter.FENCE.leastLease().plusSeconds(15);
-
         @Option(names = "--yes")
         private boolean yes;
 
@@ -144,6 +140,10 @@ public final class ArbiterCommands {
             if (!yes) {
                 throw console.failure(ExitCode.USAGE, "arbiter.drill.confirm", peer.name());
             }
+            // A running node fences its silent peer within this time, and would undo an earlier
+            // "on".
+            Duration offTime =
+                    Arbiter.FENCE.leastLease(settings.fenceTimeInForce()).plusSeconds(15);
             new FenceDrill(setup.data())
                     .run(
                             agent,
@@ -151,16 +151,16 @@ public final class ArbiterCommands {
                             () -> {
                                 if (listens(node.address(), node.peerPort())) {
                                     console.say(
-                                            "arbiter.drill.off", peer.name(), OFF_TIME.toSeconds());
-                                    pause();
+                                            "arbiter.drill.off", peer.name(), offTime.toSeconds());
+                                    pause(offTime);
                                 }
                             });
             console.say("arbiter.drill.passed", peer.name());
         }
 
-        private static void pause() {
+        private static void pause(Duration time) {
             try {
-                Thread.sleep(OFF_TIME.toMillis());
+                Thread.sleep(time.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

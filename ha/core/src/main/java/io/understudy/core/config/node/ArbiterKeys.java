@@ -21,11 +21,15 @@ final class ArbiterKeys {
     static final String SHARE = "cluster.share";
     static final String FENCE_AGENT = "cluster.fence-agent";
     static final String FENCE_OPTIONS = "cluster.fence-options-file";
+    private static final String FENCE_TIME = "cluster.fence-time";
     private static final String START_ALONE = "cluster.start-alone-after";
     static final List<String> ALL =
-            List.of(KIND, GATEWAY, SHARE, FENCE_AGENT, FENCE_OPTIONS, START_ALONE);
+            List.of(KIND, GATEWAY, SHARE, FENCE_AGENT, FENCE_OPTIONS, FENCE_TIME, START_ALONE);
 
     private static final Duration LEAST_WAIT = Duration.ofSeconds(10);
+
+    /** The lease that follows from it is still below the longest one. */
+    private static final Duration LONGEST_FENCE_TIME = Duration.ofMinutes(4);
 
     private final Map<String, String> given;
     private final List<Problem> problems;
@@ -47,6 +51,7 @@ final class ArbiterKeys {
             case SHARE -> settings.share();
             case FENCE_AGENT -> settings.fenceAgent();
             case FENCE_OPTIONS -> settings.fenceOptionsFile();
+            case FENCE_TIME -> settings.fenceTime().map(DurationText::format);
             case START_ALONE -> settings.startAloneAfter().map(DurationText::format);
             default -> throw new IllegalArgumentException(key);
         };
@@ -118,7 +123,22 @@ final class ArbiterKeys {
                         path(SHARE),
                         value(FENCE_AGENT),
                         path(FENCE_OPTIONS),
+                        fenceTime(),
                         startAlone));
+    }
+
+    private Optional<Duration> fenceTime() {
+        return parse(
+                FENCE_TIME,
+                "is-plain",
+                Phrase.of(
+                        "write-fence-time",
+                        DurationText.format(Arbiter.DEFAULT_FENCE_TIME),
+                        DurationText.format(LONGEST_FENCE_TIME)),
+                text ->
+                        DurationText.parse(text)
+                                .filter(time -> time.compareTo(Arbiter.DEFAULT_FENCE_TIME) >= 0)
+                                .filter(time -> time.compareTo(LONGEST_FENCE_TIME) <= 0));
     }
 
     private Optional<String> path(String key) {

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param share the directory on the share
  * @param fenceAgent the name or path of the fence agent
  * @param fenceOptionsFile the file with the agent's options, which address the other node
+ * @param fenceTime how long the fence device may take to power a host off; empty for the default
  * @param startAloneAfter how long a node that has started waits before it assumes the other is off
  */
 public record ArbiterSettings(
@@ -20,4 +21,16 @@ public record ArbiterSettings(
         Optional<String> share,
         Optional<String> fenceAgent,
         Optional<String> fenceOptionsFile,
-        Optional<Duration> startAloneAfter) {}
+        Optional<Duration> fenceTime,
+        Optional<Duration> startAloneAfter) {
+
+    /** Returns the fence device's time, as configured or by default. */
+    public Duration fenceTimeInForce() {
+        return fenceTime.orElse(Arbiter.DEFAULT_FENCE_TIME);
+    }
+
+    /** Returns the shortest lease within which a holder can win the vote. */
+    public Duration leastLease() {
+        return kind.leastLease(fenceTimeInForce());
+    }
+}
