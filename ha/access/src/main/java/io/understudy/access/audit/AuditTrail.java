@@ -3,6 +3,7 @@ package io.understudy.access.audit;
 import io.understudy.access.api.AuditLog;
 import io.understudy.access.audit.model.AuditRecord;
 import io.understudy.access.audit.model.AuditSearch;
+import io.understudy.cluster.log.PendingAudit;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
@@ -37,6 +38,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
     /** Further distinct refusals in a minute are merged, so that clients cannot fill the disk. */
     private static final int MAX_KINDS = 20;
 
+    private final Path data;
     private final AuditFiles files;
     private final RestoredAuditLogs restored;
     private final PeerClient client;
@@ -56,6 +58,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
      * Creates the log and starts answering searches from other nodes.
      *
      * @param member this node
+     * @param directory directly in the data directory
      * @param nodes the other members, without witnesses
      * @param events writes an alarm event from code and details
      */
@@ -67,6 +70,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
             Supplier<List<NodeName>> nodes,
             Clock wall,
             BiConsumer<String, Map<String, String>> events) {
+        this.data = directory.toAbsolutePath().getParent();
         this.files = new AuditFiles(member.value(), directory, wall);
         this.restored = new RestoredAuditLogs(directory.resolve("restored"), wall);
         this.wall = wall;
@@ -118,7 +122,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
         }
     }
 
-    /** Writes the buffered refusals. Blocks on the disk. */
+    /** Writes the buffered refusals, and what commands did without the node. Blocks on the disk. */
     public void flush() {
         Map<Deed, Refusals> last;
         synchronized (refusals) {
@@ -126,6 +130,28 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
             refusals.clear();
         }
         last.forEach((deed, kind) -> write(deed, kind.first(), kind.times()));
+        try {
+            PendingAudit.drain(data, this::addPending);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "audit records in " + data + " must wait", e);
+        }
+    }
+
+    /** The log is in order of storage, so the comment has the command's own time. */
+    private void addPending(PendingAudit one) throws IOException {
+        files.add(
+                new Deed(
+                        one.who(),
+                        "-",
+                        "-",
+                        "member.change",
+                        one.command(),
+                        "",
+                        "",
+                        one.outcome(),
+                        one.time().toString()),
+                wall.instant(),
+                1);
     }
 
     /** Writes the buffered refusals. */

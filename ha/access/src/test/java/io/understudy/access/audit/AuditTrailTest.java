@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.access.api.AuditLog;
 import io.understudy.access.audit.model.AuditSearch;
+import io.understudy.cluster.log.PendingAudit;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
@@ -148,6 +149,19 @@ class AuditTrailTest {
         AuditLog.Page second = beta.search(ALL.after(first.next()));
         assertEquals(List.of("alpha li.wei 1"), found(second));
         assertEquals("", second.next());
+    }
+
+    @Test
+    void whatACommandDidWithoutTheNodeIsRecordedOnce() throws Exception {
+        new PendingAudit(Instant.EPOCH, "root", "arbiter drill beta", "DONE").store(directory);
+
+        AuditTrail alpha = member("alpha", "beta");
+        alpha.flush();
+
+        AuditLog.Page page = alpha.search(ALL);
+        assertEquals(List.of("alpha root 1"), found(page));
+        assertEquals("arbiter drill beta", page.records().get(0).object());
+        assertEquals("1970-01-01T00:00:00Z", page.records().get(0).comment());
     }
 
     @Test

@@ -1,2 +1,2 @@
-/** Escaping and rate limiting of log records. */
+/** Escaping and rate limiting of log records, and audit records that wait for the node. */
 package io.understudy.cluster.log;

@@ -91,7 +91,7 @@ public record Instances(
                 group.failover() == GroupConfiguration.Mode.AUTOMATIC,
                 group.fallback() == GroupConfiguration.Mode.AUTOMATIC,
                 data(instance),
-                group.onQuorumLoss() == QuorumLoss.CONTINUE && arbiter.isEmpty(),
+                group.onQuorumLoss() == QuorumLoss.CONTINUE && leastLease.isEmpty(),
                 instance.copies().filter(plan -> !plan.moved().isEmpty()).isPresent());
     }
 

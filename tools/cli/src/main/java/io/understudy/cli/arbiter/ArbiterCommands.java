@@ -5,6 +5,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.node.NodeSetup;
+import io.understudy.cluster.log.PendingAudit;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -20,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -76,6 +78,11 @@ public final class ArbiterCommands {
             } catch (IOException e) {
                 throw console.failure(ExitCode.FAILED, "arbiter.data", setup.data(), e);
             }
+        }
+
+        static void audit(NodeSetup setup, String command, String outcome) throws IOException {
+            new PendingAudit(Instant.now(), System.getProperty("user.name"), command, outcome)
+                    .store(setup.data());
         }
 
         final Failure lacks(String key) {
@@ -144,17 +151,27 @@ public final class ArbiterCommands {
             // "on".
             Duration offTime =
                     Arbiter.FENCE.leastLease(settings.fenceTimeInForce()).plusSeconds(15);
-            new FenceDrill(setup.data())
-                    .run(
-                            agent,
-                            () -> listens(peer.address(), node.peerPort()),
-                            () -> {
-                                if (listens(node.address(), node.peerPort())) {
-                                    console.say(
-                                            "arbiter.drill.off", peer.name(), offTime.toSeconds());
-                                    pause(offTime);
-                                }
-                            });
+            String command = "arbiter drill " + peer.name();
+            audit(setup, command, "BEGUN");
+            try {
+                new FenceDrill(setup.data())
+                        .run(
+                                agent,
+                                () -> listens(peer.address(), node.peerPort()),
+                                () -> {
+                                    if (listens(node.address(), node.peerPort())) {
+                                        console.say(
+                                                "arbiter.drill.off",
+                                                peer.name(),
+                                                offTime.toSeconds());
+                                        pause(offTime);
+                                    }
+                                });
+            } catch (IOException e) {
+                audit(setup, command, "FAILED");
+                throw e;
+            }
+            audit(setup, command, "DONE");
             console.say("arbiter.drill.passed", peer.name());
         }
 

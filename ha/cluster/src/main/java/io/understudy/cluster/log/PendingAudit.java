@@ -1,0 +1,60 @@
+package io.understudy.cluster.log;
+
+import io.understudy.cluster.peer.PeerJson;
+import io.understudy.cluster.register.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * What a command did on this host without the node, kept in the data directory until the node adds
+ * it to its audit log.
+ *
+ * @param who the operating system's user
+ * @param command what was run, and on what
+ * @param outcome as in an audit record
+ */
+public record PendingAudit(Instant time, String who, String command, String outcome) {
+
+    private static final String PREFIX = "audit-pending-";
+    private static final String SUFFIX = ".json";
+
+    /** Adds a record to the audit log. */
+    @FunctionalInterface
+    public interface Sink {
+        void add(PendingAudit record) throws IOException;
+    }
+
+    /** Stores this record durably. Root may do so for a node that runs as another user. */
+    public void store(Path data) throws IOException {
+        Path draft = data.resolve(PREFIX + time.toEpochMilli() + "-" + UUID.randomUUID());
+        DurableFile.replace(draft, PeerJson.write(this));
+        Files.getFileAttributeView(draft, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                .setOwner(Files.getOwner(data));
+        Files.move(draft, draft.resolveSibling(draft.getFileName() + SUFFIX));
+        DurableFile.syncDirectory(data);
+    }
+
+    /** Passes on the stored records, oldest first, and deletes each one that was taken. */
+    public static synchronized void drain(Path data, Sink sink) throws IOException {
+        List<Path> files;
+        try (Stream<Path> all = Files.list(data)) {
+            files = all.filter(PendingAudit::isRecord).sorted().toList();
+        }
+        for (Path file : files) {
+            sink.add(PeerJson.read(Files.readAllBytes(file), PendingAudit.class));
+            Files.delete(file);
+        }
+    }
+
+    private static boolean isRecord(Path file) {
+        String name = file.getFileName().toString();
+        return name.startsWith(PREFIX) && name.endsWith(SUFFIX);
+    }
+}
