@@ -50,35 +50,6 @@ class RebuildIT {
 
     @Test
     @Order(2)
-    @Tag("slow")
-    void soIsTheWitness(Cluster cluster) throws Exception {
-        cluster.awaitNormal();
-        cluster.killNodes(List.of(Layout.WITNESS));
-        wipe(cluster, Layout.WITNESS);
-        assertRefused(cluster, "witness", Layout.WITNESS);
-        cluster.member(Layout.WITNESS).recover();
-        cluster.awaitNormal();
-        Await.until(
-                "the witness has learned what the instance's ledger holds",
-                LIMIT,
-                () ->
-                        Files.exists(
-                                cluster.layout()
-                                        .data(Layout.WITNESS)
-                                        .resolve("ledger/" + Layout.INSTANCE + ".register")));
-        // It votes: with it alone the survivor of a kill serves.
-        try (Load load = cluster.load()) {
-            cluster.killNodes(List.of(Layout.ALPHA));
-            load.awaitWritesAfter(System.nanoTime(), LIMIT);
-            cluster.member(Layout.ALPHA).start();
-            cluster.awaitWhole(Layout.BETA);
-            load.finish().assertGood();
-        }
-        cluster.bringHome();
-    }
-
-    @Test
-    @Order(3)
     void aNodeIsRemovedForGoodRefusedAndAdmittedAgain(Cluster cluster) throws Exception {
         cluster.awaitNormal();
         NodeApi beta = cluster.node(Layout.BETA);
@@ -120,6 +91,38 @@ class RebuildIT {
                             return false;
                         }
                     });
+            cluster.awaitWhole(Layout.BETA);
+            load.finish().assertGood();
+        }
+        cluster.bringHome();
+    }
+
+    @Test
+    @Order(3)
+    @Tag("slow")
+    void soIsTheWitness(ClusterExtension.Shared shared) throws Exception {
+        // A member that was rebuilt in the last ten minutes cannot vouch for another one's votes.
+        shared.close();
+        Cluster cluster = shared.get();
+        cluster.awaitNormal();
+        cluster.killNodes(List.of(Layout.WITNESS));
+        wipe(cluster, Layout.WITNESS);
+        assertRefused(cluster, "witness", Layout.WITNESS);
+        cluster.member(Layout.WITNESS).recover();
+        cluster.awaitNormal();
+        Await.until(
+                "the witness has learned what the instance's ledger holds",
+                LIMIT,
+                () ->
+                        Files.exists(
+                                cluster.layout()
+                                        .data(Layout.WITNESS)
+                                        .resolve("ledger/" + Layout.INSTANCE + ".register")));
+        // It votes: with it alone the survivor of a kill serves.
+        try (Load load = cluster.load()) {
+            cluster.killNodes(List.of(Layout.ALPHA));
+            load.awaitWritesAfter(System.nanoTime(), LIMIT);
+            cluster.member(Layout.ALPHA).start();
             cluster.awaitWhole(Layout.BETA);
             load.finish().assertGood();
         }
