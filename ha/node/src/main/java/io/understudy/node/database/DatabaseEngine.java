@@ -76,6 +76,9 @@ public interface DatabaseEngine extends AutoCloseable {
     StandbyResult standby(Epoch epoch, Upstream upstream, Duration limit, Progress progress)
             throws DatabaseException, InterruptedException;
 
+    /** Makes the next {@link #standby} rebuild the copy even if it could follow; does not block. */
+    void requestRebuild();
+
     /**
      * Changes how this primary treats its standby; returns when that is in effect. With {@link
      * ReplicationMode#SYNCHRONOUS} it is so only when the standby has on disk everything that was

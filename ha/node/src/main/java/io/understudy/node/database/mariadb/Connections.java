@@ -1,6 +1,8 @@
 package io.understudy.node.database.mariadb;
 
 import io.understudy.node.database.DatabasePlace;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -31,6 +33,7 @@ final class Connections implements AutoCloseable {
 
     private final Supplier<List<String>> hosts;
     private final int port;
+    private final boolean local;
     private final String user;
     private final Supplier<String> password;
     private final Deque<Connection> idle = new ArrayDeque<>();
@@ -42,18 +45,27 @@ final class Connections implements AutoCloseable {
     }
 
     private Connections(
-            Supplier<List<String>> hosts, int port, String user, Supplier<String> password) {
+            Supplier<List<String>> hosts,
+            int port,
+            boolean local,
+            String user,
+            Supplier<String> password) {
         this.hosts = hosts;
+        this.local = local;
         this.port = port;
         this.user = user;
         this.password = password;
     }
 
-    /** To this node's server, as administrator. */
+    /**
+     * To this node's server, as administrator. The server looks up the name of every client address
+     * but the loopback one, so that is the source: the name server may be silent.
+     */
     static Connections own(DatabasePlace place) {
         return new Connections(
                 () -> List.of(place.host()),
                 place.port(),
+                true,
                 place.superuser(),
                 () -> MariaDbSettings.password(place, "superuser"));
     }
@@ -63,6 +75,7 @@ final class Connections implements AutoCloseable {
         return new Connections(
                 hosts,
                 place.port(),
+                false,
                 place.replicator(),
                 () -> MariaDbSettings.password(place, "replication"));
     }
@@ -163,9 +176,13 @@ final class Connections implements AutoCloseable {
         properties.setProperty("connectTimeout", Long.toString(Math.max(500, limit.toMillis())));
         properties.setProperty("socketTimeout", Long.toString(Math.max(500, limit.toMillis())));
         properties.setProperty("initSql", SESSION);
+
         SQLException failure = new SQLException("there is no other node");
         for (String host : hosts.get()) {
             String address = host.contains(":") ? "[" + host + "]" : host;
+            if (local) {
+                properties.setProperty("localSocketAddress", loopbackFor(host));
+            }
             try {
                 return new org.mariadb.jdbc.Driver()
                         .connect("jdbc:mariadb://" + address + ":" + port + "/", properties);
@@ -174,6 +191,14 @@ final class Connections implements AutoCloseable {
             }
         }
         throw failure;
+    }
+
+    private static String loopbackFor(String host) throws SQLException {
+        try {
+            return InetAddress.getByName(host).getAddress().length == 4 ? "127.0.0.1" : "::1";
+        } catch (UnknownHostException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
     }
 
     /** Returns a string literal; these sessions have the default escape rules. */

@@ -10,6 +10,7 @@ import io.understudy.node.database.Progress;
 import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.Upstream;
 import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.node.database.storage.Retention;
 import io.understudy.node.database.storage.SplitCopies;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Makes a copy follow the primary: as it is if it can, otherwise from a new seed. */
 final class FollowCommand {
@@ -33,18 +35,20 @@ final class FollowCommand {
     private final MariaDbServer server;
     private final SeedTransfer seeds;
     private final CommandGate gate;
+    private final AtomicBoolean rebuildRequested = new AtomicBoolean();
+    private Optional<Epoch> followedIn = Optional.empty();
     private OptionalLong seededAt = OptionalLong.empty();
 
     /**
      * Why a copy cannot follow.
      *
-     * @param keep whether it may hold something that the primary lacks
+     * @param retention what becomes of it
      * @param recurs whether a new copy is likely to fail in the same way
      */
-    private record Obstacle(String reason, boolean keep, boolean recurs) {}
+    private record Obstacle(String reason, Retention retention, boolean recurs) {}
 
     /** What the primary says of itself. */
-    private record Primary(String adoption, GtidPosition position) {}
+    private record Primary(Lineage lineage, GtidPosition position) {}
 
     FollowCommand(Replica replica, SeedTransfer seeds, CommandGate gate) {
         this.place = replica.place();
@@ -58,18 +62,29 @@ final class FollowCommand {
 
     StandbyResult follow(Epoch epoch, Upstream upstream, Duration limit, Progress progress)
             throws DatabaseException, IOException, SQLException, InterruptedException {
+        boolean requested = rebuildRequested.getAndSet(false);
         directory.prepare();
         if (server.isRunning()
                 && (files.primaryEpoch().isPresent() || !server.listensAsConfigured())) {
             server.shutDown(limit);
         }
         Primary primary = awaitPrimary(upstream, limit);
-        Optional<Obstacle> found = followAsIs(upstream, primary, limit);
+        Optional<Obstacle> found =
+                requested
+                        ? Optional.of(
+                                new Obstacle(
+                                        "an operator asked for it",
+                                        retentionOfReplica(epoch),
+                                        false))
+                        : followAsIs(epoch, upstream, primary, limit);
         if (found.isEmpty()) {
+            followedIn = Optional.of(epoch);
             return new StandbyResult(false, Optional.empty(), Optional.empty());
         }
         Obstacle obstacle = found.get();
-        requireNoRecentSeed(obstacle);
+        if (!requested) {
+            requireNoRecentSeed(obstacle);
+        }
         LOG.log(
                 System.Logger.Level.INFO,
                 "{0} is rebuilt from node {1}: {2}",
@@ -80,15 +95,26 @@ final class FollowCommand {
         server.shutDown(limit);
         replica.host().takeOver();
         seeds.receive(epoch, progress);
-        Optional<String> aside = directory.install(obstacle.keep());
+        Optional<String> aside = directory.install(obstacle.retention());
         seededAt = OptionalLong.of(System.nanoTime());
-        Optional<Obstacle> again = followAsIs(upstream, primary, limit);
+        Optional<Obstacle> again = followAsIs(epoch, upstream, primary, limit);
         if (again.isPresent()) {
             throw new DatabaseException(
                     place + " does not follow even after a rebuild: " + again.get().reason());
         }
+        followedIn = Optional.of(epoch);
         directory.prune();
+        directory.dropExpendable(1);
         return new StandbyResult(true, Optional.of(obstacle.reason()), aside);
+    }
+
+    void requestRebuild() {
+        rebuildRequested.set(true);
+    }
+
+    /** A copy that has followed this primary got every acknowledged write from it. */
+    private Retention retentionOfReplica(Epoch epoch) {
+        return followedIn.equals(Optional.of(epoch)) ? Retention.LATEST : Retention.PERMANENT;
     }
 
     /** Each rebuild costs the primary a full read, and may leave another set-aside copy. */
@@ -121,7 +147,7 @@ final class FollowCommand {
                     List<Map<String, String>> rows = primary.rows(Duration.ofSeconds(2), question);
                     if (!rows.isEmpty()) {
                         return new Primary(
-                                rows.get(0).get("value"),
+                                new Lineage(rows.get(0).get("value")),
                                 GtidPosition.parse(rows.get(0).get("position")));
                     }
                 } catch (SQLException e) {
@@ -140,33 +166,46 @@ final class FollowCommand {
                                 why));
     }
 
-    private Optional<Obstacle> followAsIs(Upstream upstream, Primary primary, Duration limit)
+    private Optional<Obstacle> followAsIs(
+            Epoch epoch, Upstream upstream, Primary primary, Duration limit)
             throws DatabaseException, IOException, SQLException, InterruptedException {
         if (!directory.exists()) {
-            return Optional.of(new Obstacle("there is no replica on this node yet", true, false));
+            return Optional.of(
+                    new Obstacle(
+                            "there is no replica on this node yet", Retention.PERMANENT, false));
         }
         if (SplitCopies.isMarked(directory)) {
-            return Optional.of(new Obstacle("this replica lost a split", true, false));
-        }
-        if (!replica.host().id().equals(primary.adoption())) {
             return Optional.of(
-                    new Obstacle("this replica is from an earlier adoption", true, false));
+                    new Obstacle("this replica lost a split", Retention.PERMANENT, false));
+        }
+        Lineage lineage = new Lineage(replica.host().id());
+        if (!lineage.hasAdoptionOf(primary.lineage())) {
+            return Optional.of(
+                    new Obstacle(
+                            "this replica is from an earlier adoption",
+                            Retention.PERMANENT,
+                            false));
+        }
+        boolean superseded =
+                files.primaryEpoch().filter(upstream::hasAllAcknowledgedIn).isPresent();
+        if (!lineage.equals(primary.lineage())) {
+            return Optional.of(
+                    new Obstacle(
+                            "the primary was written to while it was the standby",
+                            superseded ? Retention.LATEST : Retention.PERMANENT,
+                            false));
         }
         try {
             if (!server.isRunning()) {
-                boolean crashed = files.finalPosition().isEmpty();
-                boolean cutTail =
-                        crashed
-                                && files.primaryEpoch()
-                                        .filter(upstream::hasAllAcknowledgedIn)
-                                        .isPresent();
+                boolean cutTail = superseded && files.finalPosition().isEmpty();
                 replica.start(ChildKind.BOUND, cutTail, limit, gate::checkNotCut);
             }
             connect(upstream, limit);
         } catch (Replica.ApplyException e) {
-            return Optional.of(new Obstacle(e.getMessage(), true, !files.hasDiverged()));
+            return Optional.of(
+                    new Obstacle(e.getMessage(), retentionOfReplica(epoch), !files.hasDiverged()));
         }
-        return awaitStream(primary, limit);
+        return awaitStream(epoch, primary, limit);
     }
 
     /** Connects a running replica to the best address, unless it streams from there already. */
@@ -187,7 +226,7 @@ final class FollowCommand {
         }
     }
 
-    private Optional<Obstacle> awaitStream(Primary primary, Duration limit)
+    private Optional<Obstacle> awaitStream(Epoch epoch, Primary primary, Duration limit)
             throws DatabaseException, IOException, SQLException, InterruptedException {
         long moved = System.nanoTime();
         long offset = 0;
@@ -196,8 +235,14 @@ final class FollowCommand {
             ReplicaStatus status =
                     ReplicaStatus.of(replica.own(), Connections.USUAL_LIMIT).orElseThrow();
             if (status.isRefused() || status.hasFailedToApply()) {
-                boolean keep = !status.isBehindTheLogs() || files.mayHaveOwnWrites();
-                return Optional.of(new Obstacle(status.error(), keep, status.hasFailedToApply()));
+                Retention retention = Retention.PERMANENT;
+                if (status.hasFailedToApply()) {
+                    retention = retentionOfReplica(epoch);
+                } else if (status.isBehindTheLogs() && !files.mayHaveOwnWrites()) {
+                    retention = Retention.NONE;
+                }
+                return Optional.of(
+                        new Obstacle(status.error(), retention, status.hasFailedToApply()));
             }
             if (status.isReceiving()
                     && status.isApplying()

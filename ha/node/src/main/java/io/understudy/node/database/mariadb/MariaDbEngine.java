@@ -175,7 +175,12 @@ public final class MariaDbEngine implements DatabaseEngine {
     }
 
     private void acceptWrites(Epoch epoch, ReplicationMode mode) throws IOException, SQLException {
+        if (files.hasDiverged()) {
+            // The other copy would follow from a position behind the transactions that it lacks.
+            host.mark(directory.data(), new Lineage(host.id()).branch().id());
+        }
         files.becomesPrimary(epoch);
+        new OwnSchema(own).repair(host.id());
         new ScheduledEvents(own).restore();
         semiSync.set(mode);
         own.execute("SET GLOBAL read_only = OFF");
@@ -260,6 +265,11 @@ public final class MariaDbEngine implements DatabaseEngine {
                         seedPercent = OptionalInt.empty();
                     }
                 });
+    }
+
+    @Override
+    public void requestRebuild() {
+        following.requestRebuild();
     }
 
     @Override

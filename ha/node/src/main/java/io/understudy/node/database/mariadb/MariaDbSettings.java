@@ -9,7 +9,6 @@ import io.understudy.node.database.adoption.ConfigurationFiles;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.ServerKey;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -171,13 +170,8 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
     }
 
     /** The administrator connects from this host only. */
-    private List<String> adminAccounts() throws IOException {
-        String own =
-                place.host().contains(":")
-                        ? place.host()
-                        : InetAddress.getByName(place.host()).getHostAddress();
-        return Stream.of(own, "127.0.0.1", "localhost")
-                .distinct()
+    private List<String> adminAccounts() {
+        return Stream.of("127.0.0.1", "::1", "localhost")
                 .map(from -> "'" + place.superuser() + "'@'" + from + "'")
                 .toList();
     }

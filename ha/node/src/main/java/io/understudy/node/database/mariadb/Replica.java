@@ -95,23 +95,7 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
         String gtids = Connections.literal(position.get());
         own.execute(STOP_LIMIT, "RESET MASTER", "SET GLOBAL gtid_slave_pos = " + gtids);
         if (position.get().isEmpty()) {
-            String schema = MariaDbSettings.SCHEMA;
-            own.execute(
-                    STOP_LIMIT,
-                    "CREATE OR REPLACE DATABASE "
-                            + schema
-                            + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",
-                    "CREATE TABLE "
-                            + schema
-                            + ".state (name varchar(64) PRIMARY KEY, value text) ENGINE = InnoDB",
-                    "CREATE TABLE "
-                            + schema
-                            + ".disabled_events (name varchar(190) PRIMARY KEY) ENGINE = InnoDB",
-                    "INSERT INTO "
-                            + schema
-                            + ".state VALUES ('adoption', "
-                            + Connections.literal(host.id())
-                            + ")");
+            new OwnSchema(own).repair(host.id());
         } else {
             own.execute(STOP_LIMIT, "SET GLOBAL gtid_binlog_state = " + gtids);
         }

@@ -206,6 +206,7 @@ final class SeedTransfer {
     private void requireSpace(Path incoming, long total) throws IOException {
         long usable = Files.getFileStore(incoming).getUsableSpace();
         if (usable < CopyDirectory.spaceFor(total)) {
+            directory.dropExpendable(0);
             SplitCopies.setAsideMarked(directory.root().getParent());
             throw new IOException(
                     "the copy needs %s MB and %s has %s MB; free space, for example with understudy db drop-set-aside"

@@ -6,6 +6,7 @@ import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.Progress;
 import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.node.database.storage.Retention;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -88,7 +89,7 @@ record KeptCopies(
             new SingleUser(binaries, server, true)
                     .run(incoming, place.name(), List.of(READ_ALL), READ);
             server.syncToDisk(incoming);
-            directory.install(false);
+            directory.install(Retention.NONE);
             new StartByHand(place, directory, new PostgresSettings(place, directory), binaries)
                     .write();
         } catch (IOException | DatabaseException e) {

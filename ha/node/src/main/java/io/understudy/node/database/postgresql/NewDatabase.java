@@ -4,6 +4,7 @@ import io.understudy.host.process.CommandResult;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.node.database.storage.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,7 @@ record NewDatabase(
         }
         populate(fresh, limit);
         server.syncToDisk(fresh);
-        directory.install(true);
+        directory.install(Retention.PERMANENT);
     }
 
     private void populate(Path fresh, Duration limit)

@@ -218,10 +218,29 @@ public final class PostgresEngine implements DatabaseEngine {
                 true,
                 deadline -> {
                     primaryCommand.make(mode, create, deadline);
+                    markPrimary(epoch);
                     role = DatabaseRole.PRIMARY;
                     observation.renewed();
                     return null;
                 });
+    }
+
+    /** A full disk must not fail a promotion that has succeeded. */
+    private void markPrimary(Epoch epoch) {
+        try {
+            new PrimaryMarker(directory).write(epoch);
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0}: its epoch cannot be recorded ({1})",
+                    place,
+                    e.getMessage());
+        }
+    }
+
+    @Override
+    public void requestRebuild() {
+        standbyCommand.requestRebuild();
     }
 
     @Override

@@ -65,6 +65,7 @@ final class SeedWriter {
             Set.of(
                     "postmaster.pid",
                     "postmaster.opts",
+                    PrimaryMarker.FILE,
                     "standby.signal",
                     "recovery.signal",
                     "backup_label",

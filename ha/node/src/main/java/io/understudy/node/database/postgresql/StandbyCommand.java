@@ -12,6 +12,7 @@ import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.Upstream;
 import io.understudy.node.database.adoption.ConfigurationFiles;
 import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.node.database.storage.Retention;
 import io.understudy.node.database.storage.SplitCopies;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Makes a copy follow: as it is if it can, else anew. The order of the steps is what keeps data:
@@ -45,6 +47,8 @@ final class StandbyCommand {
     private final Sessions own;
     private final SeedSource source;
     private volatile Optional<InputStream> reading = Optional.empty();
+    private final AtomicBoolean rebuildRequested = new AtomicBoolean();
+    private Optional<Epoch> followedIn = Optional.empty();
     private boolean copied;
     private long copiedAt;
 
@@ -73,6 +77,7 @@ final class StandbyCommand {
 
     StandbyResult follow(Epoch epoch, Upstream upstream, Duration limit, Progress progress)
             throws DatabaseException, IOException, SQLException, InterruptedException {
+        boolean requested = rebuildRequested.getAndSet(false);
         try (Sessions primary = Sessions.other(place, upstream.hosts(), upstream.port())) {
             directory.prepare();
             boolean unfit = !server.listensAsConfigured() || settings.isOutgrown();
@@ -83,12 +88,21 @@ final class StandbyCommand {
             }
             UpstreamState state = awaitPrimary(primary, upstream, limit);
             Slot.keep(primary, place.self(), ASK);
-            Verdict verdict = followAsIs(upstream, primary, state, limit);
+            Verdict verdict =
+                    requested
+                            ? Verdict.diverged("an operator asked for it")
+                            : followAsIs(upstream, primary, state, limit);
             if (verdict.kind() == Verdict.Kind.FOLLOWS) {
-                directory.tried();
+                follows(epoch);
                 return new StandbyResult(false, Optional.empty(), Optional.empty());
             }
-            requireOther(verdict);
+            if (!requested) {
+                requireOther(verdict);
+            }
+            Retention retention =
+                    requested && followedIn.equals(Optional.of(epoch))
+                            ? Retention.LATEST
+                            : retention(verdict, epoch, upstream, state);
             LOG.log(
                     System.Logger.Level.INFO,
                     "{0} is rebuilt from node {1}: {2}",
@@ -97,16 +111,48 @@ final class StandbyCommand {
                     verdict.reason());
             progress.at(0, Optional.empty());
             stopServer();
-            Optional<String> aside = copy(epoch, upstream, verdict, progress);
+            Optional<String> aside = copy(epoch, upstream, retention, progress);
             start(upstream, limit);
             Verdict after = new Following(place, server, own, primary, gate).watch(limit);
             if (after.kind() != Verdict.Kind.FOLLOWS) {
                 throw new DatabaseException(
                         place + " does not follow even after a rebuild: " + after.reason());
             }
-            directory.tried();
+            follows(epoch);
             directory.prune();
+            directory.dropExpendable(1);
             return new StandbyResult(true, Optional.of(verdict.reason()), aside);
+        }
+    }
+
+    void requestRebuild() {
+        rebuildRequested.set(true);
+    }
+
+    private void follows(Epoch epoch) throws IOException {
+        directory.tried();
+        new PrimaryMarker(directory).delete();
+        followedIn = Optional.of(epoch);
+    }
+
+    /** A former primary whose successor has all that it acknowledged differs only by unsent WAL. */
+    private Retention retention(
+            Verdict verdict, Epoch epoch, Upstream upstream, UpstreamState primary) {
+        if (verdict.kind() != Verdict.Kind.DIVERGED) {
+            return Retention.NONE;
+        }
+        try {
+            boolean superseded =
+                    new PrimaryMarker(directory)
+                            .read()
+                            .filter(tenure -> tenure.isBefore(epoch))
+                            .filter(upstream::hasAllAcknowledgedIn)
+                            .isPresent();
+            return superseded && ControlFile.read(directory.data()).systemId() == primary.systemId()
+                    ? Retention.LATEST
+                    : Retention.PERMANENT;
+        } catch (IOException damaged) {
+            return Retention.PERMANENT;
         }
     }
 
@@ -246,7 +292,7 @@ final class StandbyCommand {
     }
 
     private Optional<String> copy(
-            Epoch epoch, Upstream upstream, Verdict verdict, Progress progress)
+            Epoch epoch, Upstream upstream, Retention retention, Progress progress)
             throws DatabaseException, IOException, InterruptedException {
         // An earlier attempt that did not come to its end left this.
         directory.prune();
@@ -265,6 +311,7 @@ final class StandbyCommand {
         } catch (IOException e) {
             gate.checkNotCut();
             if (e instanceof SeedReader.NoSpaceException) {
+                directory.dropExpendable(0);
                 SplitCopies.setAsideMarked(directory.root().getParent());
             }
             throw new DatabaseException(
@@ -280,7 +327,7 @@ final class StandbyCommand {
         if (adoption.isPresent() && !directory.exists()) {
             adoption.get().configuration().install(configuration, directory.configurationBackup());
         }
-        Optional<String> aside = directory.install(verdict.kind() == Verdict.Kind.DIVERGED);
+        Optional<String> aside = directory.install(retention);
         copied = true;
         copiedAt = System.nanoTime();
         return aside;

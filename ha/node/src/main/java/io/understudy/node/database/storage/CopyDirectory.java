@@ -43,7 +43,10 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
     /** The link in {@link #root} to an adopted data directory. */
     private static final String LINK = "data.path";
 
-    /** Follows the data directory's name in a set-aside copy; only an operator deletes one. */
+    /** Marks a set-aside copy with {@link Retention#LATEST}. */
+    private static final String EXPENDABLE = "understudy.expendable";
+
+    /** Follows the data directory's name in a set-aside copy. */
     static final String ASIDE = ".aside-";
 
     /** The prefix of a copy that is to be deleted. */
@@ -203,20 +206,26 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
     /**
      * Makes {@code data.incoming} the copy. The present copy, if there is one, is renamed first.
      *
-     * @param worthKeeping whether the present copy is set aside rather than dropped, if it ever
-     *     followed
+     * @param wanted what becomes of the present copy, if it ever followed
      * @return the name of what was set aside
      */
-    public Optional<String> install(boolean worthKeeping) throws IOException {
+    public Optional<String> install(Retention wanted) throws IOException {
+        Retention retention = isUntried() ? Retention.NONE : wanted;
         // Without its marker, an adopted directory holds the site's own data.
-        boolean keep = !exists() || (worthKeeping && !isUntried()) || SplitCopies.isMarked(this);
+        if (!exists() || SplitCopies.isMarked(this)) {
+            retention = Retention.PERMANENT;
+        }
+        boolean keep = retention != Retention.NONE;
         Optional<String> aside = Optional.empty();
         if (Files.isDirectory(data)) {
             if (isAdopted()) {
                 Files.setPosixFilePermissions(incoming(), Files.getPosixFilePermissions(data));
             }
             Path former = keep ? asideName() : data.resolveSibling(droppedPrefix() + stamp());
-            Files.move(data, former);
+            moveData(former);
+            if (retention == Retention.LATEST) {
+                own(Files.createFile(former.resolve(EXPENDABLE)));
+            }
             aside = keep ? Optional.of(former.toString()) : Optional.empty();
         }
         Files.move(incoming(), data);
@@ -227,8 +236,29 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
 
     /** Sets the stopped copy aside and leaves none in its place. */
     public void setAside() throws IOException {
-        Files.move(data, asideName());
+        moveData(asideName());
         DurableFile.syncDirectory(data.getParent());
+    }
+
+    /** An operator may have put an expendable copy back into use. */
+    private void moveData(Path target) throws IOException {
+        if (Files.deleteIfExists(data.resolve(EXPENDABLE))) {
+            DurableFile.syncDirectory(data);
+        }
+        Files.move(data, target);
+    }
+
+    /** Deletes the expendable set-aside copies but the {@code spared} newest and those in use. */
+    public void dropExpendable(int spared) throws IOException {
+        List<Path> copies =
+                setAsideCopies().stream()
+                        .filter(copy -> Files.exists(copy.resolve(EXPENDABLE)))
+                        .toList();
+        for (Path copy : copies.subList(0, Math.max(0, copies.size() - spared))) {
+            if (!SetAsideCopies.inUse(copy)) {
+                SetAsideCopies.drop(copy);
+            }
+        }
     }
 
     private Path asideName() {

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Lists and drops the copies that were set aside on this node. Nothing else deletes them.
+ * Lists and drops the copies that were set aside on this node. See also {@link Retention}.
  *
  * @param databases the directory of all instances' databases
  */

@@ -190,4 +190,22 @@ abstract class EngineContract {
         alpha.promote(3);
         assertEquals(List.of("1"), alpha.sql("SELECT id FROM items"));
     }
+
+    @Test
+    void aRequestedRebuildReplacesAReplicaThatFollowsAndKeepsOnlyTheLastOne() throws Exception {
+        List<Path> permanent = pair.pair().aside().map(Path::of).stream().toList();
+        alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
+        alpha.sql("INSERT INTO items VALUES (1)");
+
+        beta.engine.requestRebuild();
+        Path first = Path.of(beta.follow(1, 0).aside().orElseThrow());
+        assertTrue(Files.exists(first));
+        beta.engine.requestRebuild();
+        Path second = Path.of(beta.follow(1, 0).aside().orElseThrow());
+
+        assertFalse(Files.exists(first));
+        assertTrue(Files.exists(second) && permanent.stream().allMatch(Files::exists));
+        assertFalse(beta.follow(1, 0).seeded());
+        assertEquals(List.of("1"), beta.sql("SELECT id FROM items"));
+    }
 }

@@ -208,4 +208,22 @@ class MariaDbTest extends AdoptionContract {
                 beta.sql(
                         "SELECT concat_ws(' ', event_name, status, definer) FROM information_schema.events ORDER BY 1"));
     }
+
+    @Test
+    void aStandbyThatIsPromotedWithARowOfItsOwnPassesItOn() throws Exception {
+        pair.pair();
+        beta.site().admin("INSERT INTO items VALUES (1)");
+        alpha.sql("INSERT INTO items VALUES (2)");
+        alpha.sql("INSERT INTO items VALUES (3)");
+        alpha.kill();
+        beta.promote(2);
+
+        alpha.restartNode();
+        alpha.follow(2, 0);
+        beta.makeSynchronous(2);
+
+        String all = "SELECT id FROM items ORDER BY id";
+        assertEquals(List.of("1", "2", "3"), beta.sql(all));
+        assertEquals(List.of("1", "2", "3"), alpha.sql(all));
+    }
 }

@@ -8,6 +8,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.SetAsideView.SetAsideCopy;
 import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.node.database.storage.Retention;
 import io.understudy.node.database.storage.SetAsideCopies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ class SetAsideCopiesTest {
                 new CopyDirectory(databases.resolve("nms/main"), Optional.empty());
         Files.createDirectory(directory.data());
         directory.freshIncoming();
-        directory.install(true);
+        directory.install(Retention.PERMANENT);
         directory.prune();
 
         List<SetAsideCopy> listed = copies().list(NMS);
