@@ -34,6 +34,9 @@ public interface DatabaseEngine extends AutoCloseable {
     /** Returns what is observed now; takes at most about a second and never fails. */
     DatabaseFacts observe();
 
+    /** Returns where the engine reports what it notices or does by itself. */
+    DatabaseEvents events();
+
     /** Returns the version of the server that answered last; empty: none has yet. */
     Optional<String> version();
 

@@ -16,8 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A few encrypted connections to one MariaDB server. Every wait has a limit. */
 final class Connections implements AutoCloseable {
@@ -30,6 +33,13 @@ final class Connections implements AutoCloseable {
     /** Limits and modes that a site has set for its applications must not apply. */
     private static final String SESSION =
             "SET max_statement_time = 0, wait_timeout = 86400, autocommit = 1, sql_mode = ''";
+
+    /** The account is unknown, locked, expired or blocked, or lacks its password or privileges. */
+    private static final Set<Integer> ACCESS_DENIED =
+            Set.of(1044, 1045, 1129, 1130, 1142, 1227, 1251, 1698, 1820, 1862, 4151);
+
+    /** The server or the account has reached a limit on connections. */
+    private static final Set<Integer> LIMIT_REACHED = Set.of(1040, 1203, 1226);
 
     private final Supplier<List<String>> hosts;
     private final int port;
@@ -163,6 +173,33 @@ final class Connections implements AutoCloseable {
                 closeQuietly(connection);
             }
         }
+    }
+
+    /** Returns whether a new connection gets any answer, even an error, within the limit. */
+    boolean isAnswering(Duration limit) {
+        try {
+            closeQuietly(open(limit));
+            return true;
+        } catch (SQLException e) {
+            return hasCode(e, code -> code > 0);
+        }
+    }
+
+    static boolean isAccessDenied(SQLException e) {
+        return hasCode(e, ACCESS_DENIED::contains);
+    }
+
+    /** Returns whether the server works, and has turned this node away. */
+    static boolean isRefusal(SQLException e) {
+        return isAccessDenied(e) || hasCode(e, LIMIT_REACHED::contains);
+    }
+
+    private static boolean hasCode(Throwable failure, IntPredicate wanted) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(
+                        cause ->
+                                cause instanceof SQLException sql
+                                        && wanted.test(sql.getErrorCode()));
     }
 
     private Connection open(Duration limit) throws SQLException {

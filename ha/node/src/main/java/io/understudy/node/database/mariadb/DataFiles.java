@@ -54,6 +54,12 @@ record DataFiles(CopyDirectory directory) {
         directory.own(data.resolve(name));
     }
 
+    /** Returns the version for which the system tables were last made or upgraded. */
+    Optional<String> upgradedTo() throws IOException {
+        Optional<String> version = read("mariadb_upgrade_info");
+        return version.isPresent() ? version : read("mysql_upgrade_info");
+    }
+
     Optional<String> firstStart() throws IOException {
         return read(FIRST_START);
     }

@@ -97,7 +97,8 @@ final class FollowCommand {
         seeds.receive(epoch, progress);
         Optional<String> aside = directory.install(obstacle.retention());
         seededAt = OptionalLong.of(System.nanoTime());
-        Optional<Obstacle> again = followAsIs(epoch, upstream, primary, limit);
+        Optional<Obstacle> again =
+                followAsIs(epoch, upstream, awaitPrimary(upstream, limit), limit);
         if (again.isPresent()) {
             throw new DatabaseException(
                     place + " does not follow even after a rebuild: " + again.get().reason());
@@ -191,7 +192,7 @@ final class FollowCommand {
         if (!lineage.equals(primary.lineage())) {
             return Optional.of(
                     new Obstacle(
-                            "the primary was written to while it was the standby",
+                            "the primary was written to as a standby, or has reset its binary log",
                             superseded ? Retention.LATEST : Retention.PERMANENT,
                             false));
         }

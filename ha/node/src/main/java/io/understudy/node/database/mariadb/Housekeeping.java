@@ -2,19 +2,21 @@ package io.understudy.node.database.mariadb;
 
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.text.Phrase;
+import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.DatabasePlace;
+import io.understudy.node.database.DegradedCondition;
+import io.understudy.node.database.PeriodicTask;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** Periodic work on a running server: binary logs, scheduled events, and the nodes' settings. */
@@ -22,9 +24,6 @@ final class Housekeeping {
 
     private static final System.Logger LOG = System.getLogger(Housekeeping.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-
-    /** A former primary that returns within this time finds the logs that it needs. */
-    private static final Duration MIN_LOG_AGE = Duration.ofHours(1);
 
     /** Applications would notice a difference in these after a failover. */
     private static final String COMPARED =
@@ -38,41 +37,41 @@ final class Housekeeping {
     private final Replica replica;
     private final Connections other;
     private final StandbyMonitor standby;
-    private final Executor workers;
-    private final LongSupplier nanos;
-    private final AtomicBoolean busy = new AtomicBoolean();
-    private volatile long dueAt;
+    private final PeriodicTask task;
+    private final DegradedCondition lowSpace;
     private volatile Optional<String> difference = Optional.empty();
+    private volatile Optional<String> warning = Optional.empty();
 
     Housekeeping(
             Replica replica,
             Connections other,
             StandbyMonitor standby,
+            DatabaseEvents events,
             Executor workers,
             LongSupplier nanos) {
         this.replica = replica;
         this.other = other;
         this.standby = standby;
-        this.workers = workers;
-        this.nanos = nanos;
-        this.dueAt = nanos.getAsLong();
+        this.task = new PeriodicTask(INTERVAL, workers, nanos);
+        this.lowSpace = new DegradedCondition(events, nanos);
     }
 
     /** Starts the work on another thread if it is due, and returns what it last found. */
     Optional<String> check(DatabaseRole role) {
-        if (nanos.getAsLong() - dueAt >= 0 && busy.compareAndSet(false, true)) {
-            try {
-                workers.execute(() -> run(role == DatabaseRole.PRIMARY));
-            } catch (RejectedExecutionException full) {
-                busy.set(false);
-            }
-        }
-        return role == DatabaseRole.STANDBY ? difference : Optional.empty();
+        task.startIfDue(() -> run(role == DatabaseRole.PRIMARY));
+        return warning.or(() -> role == DatabaseRole.STANDBY ? difference : Optional.empty());
     }
 
     private void run(boolean primary) {
         try {
-            purge(primary);
+            // A site that had a binary log before keeps its own retention, which the server
+            // applies.
+            boolean sitesLogs = replica.server().options().hasBinlog();
+            Optional<String> space = lowSpace.observe(sitesLogs ? lackOfSpace() : Optional.empty());
+            warning = pendingUpgrade().or(() -> space);
+            if (!sitesLogs) {
+                purge(primary);
+            }
             if (primary) {
                 new ScheduledEvents(replica.own()).record();
             } else {
@@ -84,16 +83,38 @@ final class Housekeeping {
                     "{0}: housekeeping is repeated later ({1})",
                     replica.place(),
                     e.getMessage());
-        } finally {
-            dueAt = nanos.getAsLong() + INTERVAL.toNanos();
-            busy.set(false);
         }
     }
 
-    /** MariaDB has no slots: logs are kept until the standby has applied them, up to a limit. */
+    private Optional<Phrase> lackOfSpace() throws IOException {
+        Path data = replica.host().directory().data();
+        FileStore disk = Files.getFileStore(data);
+        long free = disk.getUsableSpace();
+        return free < disk.getTotalSpace() / 10
+                ? Optional.of(
+                        Phrase.of("heard.mariadb-binlog-space", replica.place(), free >> 20, data))
+                : Optional.empty();
+    }
+
+    /** The distribution's unit, which is disabled, would have run mariadb-upgrade. */
+    private Optional<String> pendingUpgrade() throws IOException, SQLException {
+        Optional<String> upgraded =
+                new DataFiles(replica.host().directory()).upgradedTo().map(Housekeeping::series);
+        String running = series(replica.own().value("SELECT @@version"));
+        return upgraded.filter(old -> !old.equals(running))
+                .map(
+                        old ->
+                                Phrase.of("heard.mariadb-upgrade", replica.place(), running, old)
+                                        .toString());
+    }
+
+    private static String series(String version) {
+        return version.replaceFirst("(?s)^(\\d+\\.\\d+).*", "$1");
+    }
+
     private void purge(boolean primary) throws IOException, SQLException {
-        List<Path> logs = new DataFiles(replica.host().directory()).logs(DataFiles.BINLOG);
-        if (logs.size() < 2) {
+        List<Path> files = new DataFiles(replica.host().directory()).logs(DataFiles.BINLOG);
+        if (files.size() < 2) {
             return;
         }
         long needed =
@@ -104,16 +125,21 @@ final class Housekeeping {
                                 .map(DataFiles::number)
                                 .orElse(0L)
                         : Long.MAX_VALUE;
-        // The newest log tells the time, by the clock that stamped the others.
-        Instant old =
-                Files.getLastModifiedTime(logs.get(logs.size() - 1)).toInstant().minus(MIN_LOG_AGE);
-        int first = Math.max(0, logs.size() - MariaDbSettings.MAX_BINLOGS);
-        while (DataFiles.number(logs.get(first).toString()) < needed
-                && Files.getLastModifiedTime(logs.get(first)).toInstant().isBefore(old)) {
-            first++;
+        List<BinlogRetention.Log> logs = new ArrayList<>();
+        for (Path file : files) {
+            logs.add(
+                    new BinlogRetention.Log(
+                            DataFiles.number(file.toString()),
+                            Files.size(file),
+                            Files.getLastModifiedTime(file).toInstant()));
         }
+        Duration expiry =
+                Duration.ofSeconds(
+                        Long.parseLong(replica.own().value("SELECT @@binlog_expire_logs_seconds")));
+        int first =
+                new BinlogRetention(expiry, MariaDbSettings.BINLOG_BUDGET).firstKept(logs, needed);
         if (first > 0) {
-            replica.own().execute("PURGE BINARY LOGS TO '" + logs.get(first).getFileName() + "'");
+            replica.own().execute("PURGE BINARY LOGS TO '" + files.get(first).getFileName() + "'");
         }
     }
 

@@ -14,6 +14,8 @@ import io.understudy.node.database.CommandGate;
 import io.understudy.node.database.CopyKeeper;
 import io.understudy.node.database.DatabaseAccess;
 import io.understudy.node.database.DatabaseEngine;
+import io.understudy.node.database.DatabaseEvent;
+import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.DatabaseWork;
@@ -25,6 +27,7 @@ import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.StopResult;
 import io.understudy.node.database.Upstream;
 import io.understudy.node.database.adoption.AdoptedServer;
+import io.understudy.node.database.adoption.RepairTask;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.SplitCopies;
 import java.io.IOException;
@@ -48,6 +51,9 @@ public final class MariaDbEngine implements DatabaseEngine {
     private static final Duration ANSWER = Connections.USUAL_LIMIT;
     private static final Duration RELEASE_LIMIT = Duration.ofMinutes(10);
 
+    /** A start sets the accounts, and the relay log that it applies may remove them again. */
+    private static final int RESTARTS_FOR_ACCOUNTS = 2;
+
     private final DatabasePlace place;
     private final AdoptedServer host;
     private final CopyDirectory directory;
@@ -63,6 +69,10 @@ public final class MariaDbEngine implements DatabaseEngine {
     private final FollowCommand following;
     private final MariaDbObservation observation;
     private final Housekeeping housekeeping;
+    private final DatabaseEvents events = new DatabaseEvents();
+    private final OwnSchema schema;
+    private final RepairTask accountRepair;
+    private final RepairTask schemaRepair;
     private volatile DatabaseRole role = DatabaseRole.STOPPED;
     private volatile OptionalInt seedPercent = OptionalInt.empty();
 
@@ -97,8 +107,16 @@ public final class MariaDbEngine implements DatabaseEngine {
                         seeds::cancel);
         following = new FollowCommand(replica, seeds, gate);
         StandbyMonitor standby = new StandbyMonitor(other, workers, nanos);
-        observation = new MariaDbObservation(replica, standby, nanos);
-        housekeeping = new Housekeeping(replica, other, standby, workers, nanos);
+        observation = new MariaDbObservation(replica, standby, events, nanos);
+        housekeeping = new Housekeeping(replica, other, standby, events, workers, nanos);
+        schema = new OwnSchema(place, host, own);
+        accountRepair = new RepairTask(server.accounts(), events, workers, nanos);
+        schemaRepair = new RepairTask(schema, events, workers, nanos);
+    }
+
+    @Override
+    public DatabaseEvents events() {
+        return events;
     }
 
     /** The settings of an adopted server are in the site's own files. */
@@ -130,6 +148,10 @@ public final class MariaDbEngine implements DatabaseEngine {
                     e.getMessage());
         }
         DatabaseFacts facts = observation.ask(meant);
+        accountRepair.startIfDue();
+        if (meant == DatabaseRole.PRIMARY) {
+            schemaRepair.startIfDue();
+        }
         Optional<String> notice = housekeeping.check(meant);
         return facts.noting(facts.notice().or(() -> notice));
     }
@@ -152,15 +174,52 @@ public final class MariaDbEngine implements DatabaseEngine {
                     }
                     directory.tried();
                     SplitCopies.unmark(directory);
-                    if (!server.isRunning()) {
-                        replica.start(ChildKind.LEASED, false, limit, gate::checkNotCut);
-                    } else if (role != DatabaseRole.PRIMARY) {
-                        server.kind(ChildKind.LEASED);
-                        replica.drain(ChildKind.LEASED, limit, gate::checkNotCut);
-                    }
-                    acceptWrites(epoch, mode);
-                    return null;
+                    return withAccounts(deadline, limit, unused -> promote(epoch, mode, limit));
                 });
+    }
+
+    private Void promote(Epoch epoch, ReplicationMode mode, Duration limit)
+            throws DatabaseException, IOException, SQLException, InterruptedException {
+        if (!server.isRunning()) {
+            replica.start(ChildKind.LEASED, false, limit, gate::checkNotCut);
+        } else if (role != DatabaseRole.PRIMARY) {
+            server.kind(ChildKind.LEASED);
+            replica.drain(ChildKind.LEASED, limit, gate::checkNotCut);
+        }
+        acceptWrites(epoch, mode);
+        return null;
+    }
+
+    /** Runs a command. A server that serves nobody yet and denies this node access is restarted. */
+    private <T> T withAccounts(long deadline, Duration limit, CommandGate.Body<T> command)
+            throws DatabaseException, IOException, SQLException, InterruptedException {
+        for (int restarts = 0; ; restarts++) {
+            try {
+                T result = command.run(deadline);
+                if (restarts > 0) {
+                    events.report(
+                            DatabaseEvent.Code.DATABASE_REPAIRED, server.accounts().repaired());
+                }
+                return result;
+            } catch (SQLException e) {
+                if (!Connections.isAccessDenied(e)
+                        || role == DatabaseRole.PRIMARY
+                        || restarts == RESTARTS_FOR_ACCOUNTS) {
+                    throw e;
+                }
+                server.shutDown(limit);
+            }
+        }
+    }
+
+    private void killHungStandby() throws DatabaseException, InterruptedException {
+        if (role == DatabaseRole.STANDBY && server.isRunning() && !own.isAnswering(ANSWER)) {
+            role = DatabaseRole.STOPPED;
+            server.kill();
+            events.report(
+                    DatabaseEvent.Code.DATABASE_RESTARTED,
+                    Phrase.of("heard.database-hung", place, server.log()));
+        }
     }
 
     private void adopt(boolean create) throws DatabaseException, IOException, InterruptedException {
@@ -177,17 +236,21 @@ public final class MariaDbEngine implements DatabaseEngine {
     private void acceptWrites(Epoch epoch, ReplicationMode mode) throws IOException, SQLException {
         if (files.hasDiverged()) {
             // The other copy would follow from a position behind the transactions that it lacks.
-            host.mark(directory.data(), new Lineage(host.id()).branch().id());
+            Lineage.branch(host);
         }
         files.becomesPrimary(epoch);
-        new OwnSchema(own).repair(host.id());
+        accountRepair.repairNow();
+        if (!schema.isIntact()) {
+            schema.repair();
+        }
         new ScheduledEvents(own).restore();
         semiSync.set(mode);
         own.execute("SET GLOBAL read_only = OFF");
         if (server.options().isOn("event_scheduler")) {
             own.execute("SET GLOBAL event_scheduler = ON");
         }
-        observation.renewed();
+        observation.forgetPosition();
+        observation.renewed(mode);
         role = DatabaseRole.PRIMARY;
     }
 
@@ -247,18 +310,21 @@ public final class MariaDbEngine implements DatabaseEngine {
                     if (role == DatabaseRole.PRIMARY) {
                         role = DatabaseRole.STOPPED;
                     }
+                    killHungStandby();
+                    Progress seeding =
+                            (percent, left) -> {
+                                role = DatabaseRole.STOPPED;
+                                seedPercent = OptionalInt.of(percent);
+                                progress.at(percent, left);
+                            };
                     try {
                         StandbyResult result =
-                                following.follow(
-                                        epoch,
-                                        upstream,
+                                withAccounts(
+                                        deadline,
                                         limit,
-                                        (percent, left) -> {
-                                            role = DatabaseRole.STOPPED;
-                                            seedPercent = OptionalInt.of(percent);
-                                            progress.at(percent, left);
-                                        });
-                        observation.renewed();
+                                        unused ->
+                                                following.follow(epoch, upstream, limit, seeding));
+                        observation.renewed(ReplicationMode.ASYNCHRONOUS);
                         role = DatabaseRole.STANDBY;
                         return result;
                     } finally {
@@ -286,7 +352,7 @@ public final class MariaDbEngine implements DatabaseEngine {
                     } else {
                         semiSync.set(mode);
                     }
-                    observation.renewed();
+                    observation.renewed(mode);
                     return null;
                 });
     }

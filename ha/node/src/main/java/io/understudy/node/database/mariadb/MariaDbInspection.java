@@ -62,7 +62,7 @@ public final class MariaDbInspection {
             throws IOException, InterruptedException {
         MariaDbInspection inspection = new MariaDbInspection(found);
         inspection.checkPrograms();
-        found.reserve(MariaDbSettings.MAX_BINLOGS * MariaDbSettings.MAX_BINLOG_BYTES);
+        found.reserve(MariaDbSettings.BINLOG_BUDGET);
         if (found.isSource()) {
             inspection.checkFiles();
             inspection.checkServer(database.port());
@@ -100,7 +100,7 @@ public final class MariaDbInspection {
             unsupported.add("wsrep_on");
         }
         found.problemWith("adopt.options", unsupported);
-        if (options.get("log_bin").isPresent()) {
+        if (options.hasBinlog()) {
             found.warning("heard.check-own-binlog");
         }
         try (Stream<Path> files = Files.walk(found.layout().data(), 2)) {

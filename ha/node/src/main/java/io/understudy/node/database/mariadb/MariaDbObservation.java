@@ -4,7 +4,10 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.text.Phrase;
+import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.DatabasePlace;
+import io.understudy.node.database.DegradedCondition;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -22,10 +25,12 @@ final class MariaDbObservation {
 
     /** SHOW MASTER STATUS would block behind commits that wait for the standby. */
     private static final String STATUS =
-            "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl_semi_sync_master%' OR variable_name LIKE 'Binlog_snapshot%'";
+            "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl_semi_sync_master%' OR variable_name LIKE 'Binlog_snapshot%'"
+                    + " OR variable_name = 'Threads_connected'";
 
     private static final String VARIABLES =
-            "SELECT @@gtid_binlog_pos position, @@version version, "
+            "SELECT @@gtid_binlog_pos position, @@version version, @@max_connections max_connections,"
+                    + " @@read_only IN ('0', 'OFF') writable, "
                     + SemiSync.IS_STRICT
                     + " strict";
 
@@ -35,10 +40,15 @@ final class MariaDbObservation {
     private final StandbyMonitor standby;
     private final LongSupplier nanos;
     private volatile Optional<String> version = Optional.empty();
+    private final DegradedCondition degraded;
+    private boolean synchronous;
+    private GtidPosition logged = GtidPosition.parse("");
     private long answeredAt;
     private long unacknowledged = -1;
 
-    MariaDbObservation(Replica replica, StandbyMonitor standby, LongSupplier nanos) {
+    MariaDbObservation(
+            Replica replica, StandbyMonitor standby, DatabaseEvents events, LongSupplier nanos) {
+        this.degraded = new DegradedCondition(events, nanos);
         this.place = replica.place();
         this.replica = replica;
         this.own = replica.own();
@@ -51,20 +61,58 @@ final class MariaDbObservation {
     }
 
     /** The server has started, or changed its role or mode. */
-    synchronized void renewed() {
+    synchronized void renewed(ReplicationMode mode) {
+        synchronous = mode == ReplicationMode.SYNCHRONOUS;
         answeredAt = nanos.getAsLong();
         unacknowledged = -1;
+    }
+
+    /** The server is about to become the primary, perhaps with other data than it had before. */
+    synchronized void forgetPosition() {
+        logged = GtidPosition.parse("");
+    }
+
+    /**
+     * After RESET MASTER the numbers are used again, and a standby would skip those transactions.
+     */
+    private void watchHistory(DatabaseRole role, GtidPosition position) throws SQLException {
+        if (role == DatabaseRole.PRIMARY && !position.covers(logged)) {
+            try {
+                Lineage.branch(replica.host());
+            } catch (IOException e) {
+                throw new SQLException(e.getMessage(), e);
+            }
+            for (String id :
+                    own.column(
+                            "SELECT id FROM information_schema.processlist WHERE user = '%s' AND command = 'Binlog Dump'"
+                                    .formatted(place.replicator()))) {
+                replica.kill(id);
+            }
+        }
+        logged = position;
     }
 
     synchronized DatabaseFacts ask(DatabaseRole role) {
         try {
             Map<String, String> variables = own.rows(ANSWER, VARIABLES).get(0);
             version = Optional.of(variables.get("version").replaceFirst("-.*", ""));
+            watchHistory(role, GtidPosition.parse(variables.get("position")));
             DatabaseFacts facts =
                     role == DatabaseRole.PRIMARY ? primary(variables) : standby(variables);
             answeredAt = nanos.getAsLong();
             return facts;
         } catch (SQLException e) {
+            if (Connections.isRefusal(e)) {
+                answeredAt = nanos.getAsLong();
+                Phrase why =
+                        Phrase.of(
+                                Connections.isAccessDenied(e)
+                                        ? "heard.database-denies"
+                                        : "heard.database-refuses",
+                                place,
+                                e.getMessage());
+                return DatabaseFacts.of(place.name(), role, degraded.observe(Optional.of(why)));
+            }
             Duration silent = Duration.ofNanos(nanos.getAsLong() - answeredAt);
             Phrase why =
                     Phrase.of(
@@ -89,7 +137,11 @@ final class MariaDbObservation {
         if (!waits || unacknowledged < 0) {
             unacknowledged = notWaited;
         }
-        Optional<StandbyMonitor.Sample> attached = standby.attached(status);
+        Optional<StandbyMonitor.Sample> attached =
+                // If somebody has turned the waiting off, the standby must leave the ledger and
+                // join again.
+                standby.attached(status).filter(sample -> waits || !synchronous);
+        Optional<String> refusal = degraded.observe(refusal(variables, status));
         return new DatabaseFacts(
                 place.name(),
                 DatabaseRole.PRIMARY,
@@ -101,14 +153,25 @@ final class MariaDbObservation {
                 Optional.empty(),
                 "GTID " + variables.get("position"),
                 Optional.empty(),
-                notWaited > unacknowledged
+                refusal.isEmpty() && notWaited > unacknowledged
                         ? Optional.of(
                                 Phrase.of(
                                                 "heard.mariadb-not-waited",
                                                 place,
                                                 notWaited - unacknowledged)
                                         .toString())
-                        : Optional.empty());
+                        : refusal);
+    }
+
+    /** Returns why a primary turns applications away, although it serves this node. */
+    private Optional<Phrase> refusal(Map<String, String> variables, Map<String, String> status) {
+        if (!variables.get("writable").equals("1")) {
+            return Optional.of(Phrase.of("heard.mariadb-read-only", place));
+        }
+        long limit = Long.parseLong(variables.get("max_connections"));
+        return Long.parseLong(status.get("Threads_connected")) >= limit
+                ? Optional.of(Phrase.of("heard.database-full", place, limit))
+                : Optional.empty();
     }
 
     private DatabaseFacts standby(Map<String, String> variables) throws SQLException {
@@ -134,6 +197,9 @@ final class MariaDbObservation {
                 Optional.empty(),
                 "GTID " + variables.get("position"),
                 problem.map(Phrase::toString),
-                Optional.empty());
+                degraded.observe(
+                        variables.get("writable").equals("1")
+                                ? Optional.of(Phrase.of("heard.mariadb-writable", place))
+                                : Optional.empty()));
     }
 }

@@ -42,6 +42,7 @@ final class MariaDbServer {
     private final MariaDbSettings settings;
     private final DataFiles files;
     private final Connections own;
+    private final OwnAccounts accounts;
     private volatile Optional<Child> child = Optional.empty();
     private volatile Optional<SiteOptions> options = Optional.empty();
     private volatile String listensAt = "";
@@ -58,6 +59,11 @@ final class MariaDbServer {
         this.own = own;
         this.settings = new MariaDbSettings(place, host);
         this.files = new DataFiles(host.directory());
+        this.accounts = new OwnAccounts(place, settings, this, own);
+    }
+
+    OwnAccounts accounts() {
+        return accounts;
     }
 
     boolean isRunning() {
@@ -131,6 +137,7 @@ final class MariaDbServer {
             cancellation.check();
             try {
                 own.rows(Duration.ofSeconds(2), "SELECT 1");
+                accounts.remember();
                 return;
             } catch (SQLException notYet) {
                 boolean ended = started.awaitEnd(POLL);
@@ -215,6 +222,38 @@ final class MariaDbServer {
     CommandResult run(List<String> command, Duration limit)
             throws IOException, InterruptedException {
         return children.run(launch(command), "", limit);
+    }
+
+    /**
+     * Runs SQL without Understudy's account: as this node's user, with ~/.my.cnf if there is one,
+     * or else as the owner of the data. A usual installation lets both in through the socket.
+     */
+    void runThroughSocket(String sql) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                host.layout().program("mariadb").toString(),
+                                "--batch",
+                                "--protocol=socket"));
+        options()
+                .get("socket")
+                .ifPresent(
+                        socket -> command.add("--socket=" + host.layout().data().resolve(socket)));
+        Launch asNode =
+                new Launch(
+                        place.toString(),
+                        command,
+                        Map.of("HOME", System.getProperty("user.home")),
+                        false,
+                        Path.of("/"),
+                        place.log(),
+                        Optional.empty());
+        CommandResult result = children.run(asNode, sql, Connections.USUAL_LIMIT);
+        if (!result.succeeded()
+                && !children.run(launch(command), sql, Connections.USUAL_LIMIT).succeeded()) {
+            throw new IOException(
+                    place + ": " + (result.timedOut() ? "timeout" : result.lastLine()));
+        }
     }
 
     /** Starts a program that streams data, as the owner of the data. */

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /** Writes the option file and the start-up statements of the server. */
@@ -32,8 +31,8 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
 
     static final long MAX_BINLOG_BYTES = 64L << 20;
 
-    /** The number of binary logs that are kept for an absent standby. */
-    static final int MAX_BINLOGS = 64;
+    /** The size of all binary logs, unless the site keeps them itself. */
+    static final long BINLOG_BUDGET = 4L << 30;
 
     private static final int PASSWORD_LENGTH = 32;
 
@@ -151,17 +150,7 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
     /** The accounts are set at every start, so they follow a change of the cluster's secret. */
     private String initStatements(SiteOptions site) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add("SET sql_log_bin = 0, @strict = @@strict_password_validation;");
-        lines.add("SET GLOBAL strict_password_validation = OFF;");
-        for (String admin : adminAccounts()) {
-            lines.add(createUser(admin, "superuser") + ";");
-            lines.add("GRANT ALL ON *.* TO " + admin + ";");
-        }
-        String replicator = "'" + place.replicator() + "'@'%'";
-        lines.add(createUser(replicator, "replication") + " REQUIRE SSL;");
-        lines.add("GRANT REPLICATION SLAVE, SLAVE MONITOR ON *.* TO " + replicator + ";");
-        lines.add("GRANT SELECT ON " + SCHEMA + ".* TO " + replicator + ";");
-        lines.add("SET GLOBAL strict_password_validation = @strict;");
+        accountStatements().forEach(statement -> lines.add(statement + ";"));
         if (site.get("init_file").isPresent()) {
             Path own = host.layout().data().resolve(site.get("init_file").get());
             lines.add(new ConfigurationFiles(host.layout()).read(own));
@@ -169,11 +158,23 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
         return String.join("\n", lines) + "\n";
     }
 
-    /** The administrator connects from this host only. */
-    private List<String> adminAccounts() {
-        return Stream.of("127.0.0.1", "::1", "localhost")
-                .map(from -> "'" + place.superuser() + "'@'" + from + "'")
-                .toList();
+    /** Returns the statements that create both accounts anew, and turn the session's log off. */
+    List<String> accountStatements() {
+        List<String> statements = new ArrayList<>();
+        statements.add("SET sql_log_bin = 0, @strict = @@strict_password_validation");
+        statements.add("SET GLOBAL strict_password_validation = OFF");
+        for (String from : List.of("127.0.0.1", "::1", "localhost")) {
+            String admin = "'" + place.superuser() + "'@'" + from + "'";
+            statements.add(createUser(admin, "superuser") + " PASSWORD EXPIRE NEVER");
+            statements.add("GRANT ALL ON *.* TO " + admin + " WITH GRANT OPTION");
+        }
+        String replicator = "'" + place.replicator() + "'@'%'";
+        statements.add(
+                createUser(replicator, "replication") + " REQUIRE SSL PASSWORD EXPIRE NEVER");
+        statements.add("GRANT REPLICATION SLAVE, SLAVE MONITOR ON *.* TO " + replicator);
+        statements.add("GRANT SELECT ON " + SCHEMA + ".* TO " + replicator);
+        statements.add("SET GLOBAL strict_password_validation = @strict");
+        return statements;
     }
 
     private String createUser(String account, String purpose) {

@@ -1,29 +1,33 @@
 package io.understudy.node.database.mariadb;
 
+import io.understudy.core.text.Phrase;
+import io.understudy.node.database.DatabasePlace;
+import io.understudy.node.database.adoption.AdoptedServer;
+import io.understudy.node.database.adoption.RepairTask;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 
 /** Understudy's tables. They are written on the primary and replicated. */
-record OwnSchema(Connections own) {
+record OwnSchema(DatabasePlace place, AdoptedServer host, Connections own)
+        implements RepairTask.Target {
 
     private static final String SCHEMA = MariaDbSettings.SCHEMA;
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** Returns whether the tables exist and name the copy's {@link Lineage}. */
-    boolean isIntact(String lineage) throws SQLException {
+    @Override
+    public boolean isIntact() throws IOException, SQLException {
         String tables =
                 "SELECT count(*) FROM information_schema.tables WHERE table_schema = '%s' AND table_name IN ('state', 'disabled_events')"
                         .formatted(SCHEMA);
         return own.value(tables).equals("2")
                 && own.value("SELECT value FROM " + SCHEMA + ".state WHERE name = 'adoption'")
-                        .equals(lineage);
+                        .equals(host.id());
     }
 
-    /** Creates what is missing; logs nothing if all is there. */
-    void repair(String lineage) throws SQLException {
-        if (isIntact(lineage)) {
-            return;
-        }
+    @Override
+    public void repair() throws IOException, SQLException {
         own.execute(
                 LIMIT,
                 "CREATE DATABASE IF NOT EXISTS "
@@ -38,7 +42,12 @@ record OwnSchema(Connections own) {
                 "REPLACE INTO "
                         + SCHEMA
                         + ".state VALUES ('adoption', "
-                        + Connections.literal(lineage)
+                        + Connections.literal(host.id())
                         + ")");
+    }
+
+    @Override
+    public Phrase repaired() {
+        return Phrase.of("heard.mariadb-tables-repaired", place, SCHEMA);
     }
 }

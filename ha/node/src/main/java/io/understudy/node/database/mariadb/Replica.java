@@ -95,7 +95,7 @@ record Replica(DatabasePlace place, AdoptedServer host, MariaDbServer server, Co
         String gtids = Connections.literal(position.get());
         own.execute(STOP_LIMIT, "RESET MASTER", "SET GLOBAL gtid_slave_pos = " + gtids);
         if (position.get().isEmpty()) {
-            new OwnSchema(own).repair(host.id());
+            new OwnSchema(place, host, own).repair();
         } else {
             own.execute(STOP_LIMIT, "SET GLOBAL gtid_binlog_state = " + gtids);
         }

@@ -52,6 +52,11 @@ record SiteOptions(Map<String, String> values, List<Path> files, Optional<Path> 
         return get(name).filter(value -> value.matches("(?i)|1|on|true")).isPresent();
     }
 
+    /** Returns whether the site's server wrote a binary log before its adoption. */
+    boolean hasBinlog() {
+        return get("log_bin").isPresent() && !isOn("skip_log_bin") && !isOn("disable_log_bin");
+    }
+
     private static final class Reader {
         private final ConfigurationFiles source;
         private final Map<String, String> values = new HashMap<>();

@@ -4,7 +4,9 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.text.Phrase;
+import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.DatabasePlace;
+import io.understudy.node.database.DegradedCondition;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,10 +37,19 @@ final class Observation {
     private static final Duration ANSWER = Duration.ofMillis(700);
     private static final Duration ENTER = Duration.ofSeconds(1);
 
+    /** Returns the limit if only the reserved connections are left, not counting this one. */
+    private static final String LIMIT_IF_FULL =
+            """
+            SELECT current_setting('max_connections') FROM pg_stat_activity WHERE backend_type = 'client backend'
+            HAVING count(*) > current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+              - coalesce(current_setting('reserved_connections', true)::int, 0)
+            """;
+
     private final DatabasePlace place;
     private final Sessions own;
     private final LongSupplier nanos;
     private final String question;
+    private final DegradedCondition degraded;
 
     private volatile Optional<String> version = Optional.empty();
     private String acknowledged = "";
@@ -46,8 +57,10 @@ final class Observation {
     private long answeredAt;
     private long enteredAt;
     private long triedAt;
+    private Optional<Phrase> refusal = Optional.empty();
 
-    Observation(DatabasePlace place, Sessions own, LongSupplier nanos) {
+    Observation(DatabasePlace place, Sessions own, DatabaseEvents events, LongSupplier nanos) {
+        this.degraded = new DegradedCondition(events, nanos);
         this.place = place;
         this.own = own;
         this.nanos = nanos;
@@ -60,6 +73,7 @@ final class Observation {
         answeredAt = nanos.getAsLong();
         enteredAt = answeredAt;
         triedAt = answeredAt;
+        refusal = Optional.empty();
         acknowledged = "";
     }
 
@@ -72,8 +86,13 @@ final class Observation {
         try {
             DatabaseFacts facts = own.run(ANSWER, this::read);
             answeredAt = nanos.getAsLong();
-            return closedToNewcomers() ? shut() : facts;
+            return closedToNewcomers() ? shut() : facts.noting(degraded.observe(refusal));
         } catch (SQLException e) {
+            if (Sessions.isRefusal(e)) {
+                answeredAt = nanos.getAsLong();
+                enteredAt = answeredAt;
+                return facts(role, degraded.observe(Optional.of(refused(e))));
+            }
             long silent = nanos.getAsLong() - answeredAt;
             boolean failed = silent > UNANSWERED.toNanos();
             return facts(
@@ -92,16 +111,28 @@ final class Observation {
     /** A postmaster can hang while the sessions it has made go on. */
     private boolean closedToNewcomers() {
         long now = nanos.getAsLong();
-        if (now - triedAt > TRY_DOOR.toNanos()) {
+        if (now - triedAt > (refusal.isPresent() ? ENTER : TRY_DOOR).toNanos()) {
             triedAt = now;
             try (Connection fresh = own.open(ENTER)) {
-                Queries.text(fresh, "SELECT 1");
+                refusal =
+                        Queries.text(fresh, LIMIT_IF_FULL)
+                                .map(limit -> Phrase.of("heard.database-full", place, limit));
                 enteredAt = nanos.getAsLong();
             } catch (SQLException e) {
-                return now - enteredAt > CLOSED_DOOR.toNanos();
+                if (Sessions.isRefusal(e)) {
+                    refusal = Optional.of(refused(e));
+                    enteredAt = nanos.getAsLong();
+                }
             }
         }
         return now - enteredAt > CLOSED_DOOR.toNanos();
+    }
+
+    private Phrase refused(SQLException e) {
+        return Phrase.of(
+                Sessions.isAccessDenied(e) ? "heard.database-denies" : "heard.database-refuses",
+                place,
+                e.getMessage());
     }
 
     private DatabaseFacts shut() {
@@ -139,7 +170,9 @@ final class Observation {
 
     private static String question(DatabasePlace place) {
         String standby = place.peer().map(DatabasePlace::standbyName).orElse("");
-        return "SELECT pg_is_in_recovery() AS standby,"
+        return "SELECT pg_is_in_recovery() AS standby, "
+                + RolePasswords.IS_SUPERUSER
+                + " AS privileged,"
                 + " CASE WHEN pg_is_in_recovery() THEN pg_last_wal_receive_lsn()"
                 + " ELSE pg_current_wal_flush_lsn() END::text AS position,"
                 + " CASE WHEN pg_is_in_recovery() THEN w.received_tli ELSE"
@@ -164,6 +197,10 @@ final class Observation {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(question)) {
             row.next();
+            if (!row.getBoolean("privileged")) {
+                // The views would hide the standby.
+                throw new SQLException(place.superuser() + " is not a superuser", "42501");
+            }
             version = Optional.of(connection.getMetaData().getDatabaseProductVersion());
             return row.getBoolean("standby") ? standby(row) : primary(row);
         }

@@ -40,13 +40,7 @@ record PostgresAdoption(DatabasePlace place, AdoptedServer host, SiteConfigurati
         host.directory().beginCreation();
         host.takeOver();
         List<String> statements = new ArrayList<>(List.of(dropRoles()));
-        statements.add(
-                RolePasswords.of(place, "CREATE", place.superuser(), "superuser")
-                        + " LOGIN SUPERUSER");
-        statements.add(
-                RolePasswords.of(place, "CREATE", place.replicator(), "replication")
-                        + " LOGIN REPLICATION");
-        statements.add("GRANT pg_monitor TO " + place.replicator());
+        statements.addAll(OwnRoles.statements(place));
         run(server, statements);
         host.mark(data(), UUID.randomUUID().toString());
         host.directory().endCreation();

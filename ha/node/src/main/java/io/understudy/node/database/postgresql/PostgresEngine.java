@@ -14,6 +14,8 @@ import io.understudy.node.database.CommandGate;
 import io.understudy.node.database.CopyKeeper;
 import io.understudy.node.database.DatabaseAccess;
 import io.understudy.node.database.DatabaseEngine;
+import io.understudy.node.database.DatabaseEvent;
+import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.EpochRecord;
@@ -24,6 +26,7 @@ import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.StopResult;
 import io.understudy.node.database.Upstream;
 import io.understudy.node.database.adoption.AdoptedServer;
+import io.understudy.node.database.adoption.RepairTask;
 import io.understudy.node.database.storage.CopyDirectory;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,6 +63,8 @@ public final class PostgresEngine implements DatabaseEngine {
     private final Children children;
     private final Optional<PostgresAdoption> adoption;
     private final Executor workers;
+    private final DatabaseEvents events = new DatabaseEvents();
+    private final Optional<RepairTask> roleRepair;
     private volatile DatabaseRole role = DatabaseRole.STOPPED;
     private volatile Optional<Resync> resync = Optional.empty();
 
@@ -137,7 +142,15 @@ public final class PostgresEngine implements DatabaseEngine {
                         this::cutCopying);
         this.server = new PostgresServer(place, directory, settings, binaries, children, own, gate);
         this.replication = new SynchronousCommits(place, settings, server, own);
-        this.observation = new Observation(place, own, nanos);
+        this.observation = new Observation(place, own, events, nanos);
+        this.roleRepair =
+                adoption.map(
+                        one ->
+                                new RepairTask(
+                                        new OwnRoles(place, one.host(), server, own),
+                                        events,
+                                        workers,
+                                        nanos));
         this.orderlyStop = new OrderlyStop(place, directory, server, own);
         this.primaryCommand =
                 new PrimaryCommand(
@@ -196,7 +209,16 @@ public final class PostgresEngine implements DatabaseEngine {
         }
         rotateLog();
         upkeep.look(meant);
-        return observation.ask(meant).noting(upkeep.notice());
+        if (meant == DatabaseRole.PRIMARY) {
+            roleRepair.ifPresent(RepairTask::startIfDue);
+        }
+        DatabaseFacts facts = observation.ask(meant);
+        return facts.noting(facts.notice().or(upkeep::notice));
+    }
+
+    @Override
+    public DatabaseEvents events() {
+        return events;
     }
 
     @Override
@@ -267,6 +289,7 @@ public final class PostgresEngine implements DatabaseEngine {
                 false,
                 deadline -> {
                     try {
+                        killHungStandby();
                         server.requireNoneDoomed();
                         return standbyCommand.follow(
                                 epoch,
@@ -280,6 +303,17 @@ public final class PostgresEngine implements DatabaseEngine {
                         resync = Optional.empty();
                     }
                 });
+    }
+
+    private void killHungStandby() throws DatabaseException, InterruptedException {
+        if (role == DatabaseRole.STANDBY && server.running() && !own.isAnswering(ANSWER)) {
+            role = DatabaseRole.STOPPED;
+            server.kill();
+            own.close();
+            events.report(
+                    DatabaseEvent.Code.DATABASE_RESTARTED,
+                    Phrase.of("heard.database-hung", place, place.log()));
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Optional;
  */
 record PostmasterFile(List<String> lines) {
 
+    private static final int SOCKET_DIRECTORY = 4;
     private static final int SEGMENT = 6;
     private static final int STATUS = 7;
 
@@ -46,6 +47,11 @@ record PostmasterFile(List<String> lines) {
         return line(pid, SEGMENT)
                 .map(line -> line.replaceFirst("^\\d+\\s+", ""))
                 .filter(id -> id.matches("\\d+"));
+    }
+
+    /** Returns the directory of the server's first socket; empty if it has none. */
+    Optional<String> socketDirectory() {
+        return pid().flatMap(pid -> line(pid, SOCKET_DIRECTORY)).filter(line -> !line.isEmpty());
     }
 
     private Optional<String> line(long pid, int number) {

@@ -92,15 +92,25 @@ final class PrimaryCommand {
             return Optional.empty();
         }
         try {
-            return Optional.of(inRecovery());
+            Optional<String> follows =
+                    own.run(
+                            ANSWER,
+                            connection ->
+                                    Queries.text(
+                                            connection,
+                                            "SELECT pg_is_in_recovery() WHERE "
+                                                    + RolePasswords.IS_SUPERUSER));
+            if (follows.isPresent()) {
+                return follows.map("t"::equals);
+            }
         } catch (SQLException e) {
-            if (!RolePasswords.isRefusal(e)) {
+            if (!Sessions.isAccessDenied(e)) {
                 throw e;
             }
-            // A standby that had not come to its new passwords yet gets them with a start.
-            server.kill();
-            return Optional.empty();
         }
+        // A standby that had not come to its new passwords or roles yet gets them with a start.
+        server.kill();
+        return Optional.empty();
     }
 
     private void start(ReplicationMode mode, boolean create, long startDeadline)

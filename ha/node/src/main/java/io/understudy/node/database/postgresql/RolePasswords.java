@@ -27,8 +27,9 @@ record RolePasswords(
     private static final System.Logger LOG = System.getLogger(RolePasswords.class.getName());
     private static final Duration ANSWER = Duration.ofSeconds(5);
 
-    /** PostgreSQL's answer to a wrong password. */
-    private static final String WRONG = "28P01";
+    /** Fails in a session whose role was dropped, even if one of that name exists again. */
+    static final String IS_SUPERUSER =
+            "(SELECT rolsuper FROM pg_roles WHERE rolname = session_user)";
 
     /**
      * Returns the beginning of a statement about a role.
@@ -44,20 +45,15 @@ record RolePasswords(
         return verb + " ROLE " + role + " PASSWORD '" + stored + "'";
     }
 
-    /** Returns whether the running server knows others. Says no where it cannot be asked. */
+    /** Returns whether the running server denies this node access; false if it cannot be asked. */
     boolean areFormer() {
         try {
-            own.run(ANSWER, connection -> Queries.text(connection, "SELECT 1"));
-            return false;
+            return !own.run(
+                    ANSWER, connection -> Queries.truth(connection, "SELECT " + IS_SUPERUSER));
         } catch (SQLException e) {
             LOG.log(System.Logger.Level.DEBUG, "{0} is asked ({1})", place, e.getMessage());
-            return isRefusal(e);
+            return Sessions.isAccessDenied(e);
         }
-    }
-
-    /** Returns whether a server says that it knows another password. */
-    static boolean isRefusal(SQLException e) {
-        return WRONG.equals(e.getSQLState());
     }
 
     /**
@@ -78,12 +74,7 @@ record RolePasswords(
         server.stopInOrder(limit);
         own.close();
         if (adoption.isPresent()) {
-            adoption.get()
-                    .run(
-                            server,
-                            List.of(
-                                    of(place, "ALTER", place.replicator(), "replication"),
-                                    of(place, "ALTER", place.superuser(), "superuser")));
+            adoption.get().run(server, OwnRoles.statements(place));
             return;
         }
         new SingleUser(binaries, server, false)

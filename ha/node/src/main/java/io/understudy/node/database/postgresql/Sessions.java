@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Properties;
 import org.postgresql.util.GT;
+import org.postgresql.util.PSQLException;
 
 /**
  * Connections to one PostgreSQL server under one role, a few kept open. Every wait on the network
@@ -186,6 +187,29 @@ final class Sessions implements AutoCloseable {
             throw e;
         }
         return connection;
+    }
+
+    /** Returns whether a new connection gets any answer, even an error, within the limit. */
+    boolean isAnswering(Duration limit) {
+        try {
+            quietly(open(limit));
+            return true;
+        } catch (SQLException e) {
+            return e instanceof PSQLException answer && answer.getServerErrorMessage() != null;
+        }
+    }
+
+    /**
+     * Returns whether the role cannot log in, lacks a privilege, or was dropped under the session.
+     */
+    static boolean isAccessDenied(SQLException e) {
+        return String.valueOf(e.getSQLState()).matches("28...|42501|42704");
+    }
+
+    /** Returns whether the server works, and has turned this node away. */
+    static boolean isRefusal(SQLException e) {
+        // Too many connections; the database "postgres" is missing or closed.
+        return isAccessDenied(e) || String.valueOf(e.getSQLState()).matches("53300|3D000|55000");
     }
 
     /** Returns why the other node's copy could not be asked, and what to do where that is known. */

@@ -9,10 +9,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
+import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.adoption.ServerSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +41,21 @@ class AdoptedPostgresTest extends AdoptionContract {
     @Override
     String ownAccountsQuery() {
         return "SELECT count(*) FROM (SELECT rolname FROM pg_roles UNION SELECT slot_name FROM pg_replication_slots) t WHERE rolname LIKE 'understudy%'";
+    }
+
+    @Override
+    List<String> accountDamage() {
+        return List.of(
+                "DROP ROLE understudy_admin",
+                "ALTER ROLE understudy_admin PASSWORD 'other'",
+                "ALTER ROLE understudy_replicator PASSWORD 'other'",
+                "ALTER ROLE understudy_admin NOSUPERUSER",
+                "REVOKE pg_monitor FROM understudy_replicator");
+    }
+
+    @Override
+    String endOwnConnections() {
+        return "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'understudy'";
     }
 
     @Override
@@ -114,5 +134,31 @@ class AdoptedPostgresTest extends AdoptionContract {
                                                 text.matches(
                                                         ".*differently on alpha: .*work_mem;.*"))
                                 .isPresent());
+    }
+
+    @Test
+    void superusersThatTakeEveryConnectionCauseAnAlarmWithTheServersReason() throws Exception {
+        alpha.site().configure("max_connections = 15\n");
+        pair.pair();
+        alpha.site().admin("ALTER ROLE app SUPERUSER");
+        List<Connection> sessions = new ArrayList<>();
+        try {
+            assertThrows(
+                    SQLException.class,
+                    () -> {
+                        while (sessions.size() < 20) {
+                            sessions.add(alpha.connect());
+                        }
+                    });
+            pair.skip(Duration.ofMinutes(1));
+
+            alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
+
+            assertTrue(alpha.engine.observe().notice().orElseThrow().contains("too many clients"));
+        } finally {
+            for (Connection session : sessions) {
+                session.close();
+            }
+        }
     }
 }

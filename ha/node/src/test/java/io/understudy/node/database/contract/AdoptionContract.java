@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.text.Phrase;
+import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
+import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.adoption.Inspection;
@@ -18,6 +20,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +34,14 @@ abstract class AdoptionContract extends EngineContract {
 
     /** Makes the running primary delete the logs that its stopped standby needs. */
     abstract void deleteLogs(EnginePair.Node primary) throws Exception;
+
+    /**
+     * Returns statements that each damage Understudy's accounts; the first drops the administrator.
+     */
+    abstract List<String> accountDamage();
+
+    /** Returns the statement that ends the node's own connections. */
+    abstract String endOwnConnections();
 
     ServerSurvey survey(EnginePair.Node node) throws InterruptedException {
         return Inspection.survey(
@@ -93,5 +106,70 @@ abstract class AdoptionContract extends EngineContract {
 
         assertTrue(back.seeded() && back.aside().isEmpty(), back::toString);
         assertEquals(List.of("1"), beta.sql("SELECT id FROM items"));
+    }
+
+    @Test
+    void changedAccountsAreRepairedWithoutARestart() throws Exception {
+        pair.pair();
+        try (Connection session = alpha.connect()) {
+            int repairs = 0;
+            for (String damage : accountDamage()) {
+                alpha.site().admin(damage);
+                if (repairs % 2 == 1) {
+                    alpha.site().admin(endOwnConnections());
+                }
+                alpha.awaitEvents(DatabaseEvent.Code.DATABASE_REPAIRED, ++repairs);
+            }
+            assertTrue(session.isValid(30));
+        }
+
+        alpha.kill();
+        beta.promote(2);
+        alpha.follow(2, 0);
+        beta.makeSynchronous(2);
+    }
+
+    @Test
+    void aStandbyWithoutTheAdministratorsAccountIsPromoted() throws Exception {
+        pair.pair();
+        alpha.site().admin(accountDamage().get(0));
+        alpha.sql("INSERT INTO items VALUES (1)");
+        Wait.until("the row", LIMIT, () -> !beta.sql("SELECT id FROM items").isEmpty());
+        beta.site().admin(endOwnConnections());
+        alpha.kill();
+        Wait.until(
+                "the refusal",
+                LIMIT,
+                () -> beta.engine.observe().problem().orElse("").contains("refuses the login"));
+
+        beta.promote(2);
+
+        beta.sql("INSERT INTO items VALUES (2)");
+        assertEquals(List.of("1", "2"), beta.sql("SELECT id FROM items ORDER BY id"));
+    }
+
+    @Test
+    void aFullServerRaisesOneAlarmAndIsNoFailure() throws Exception {
+        alpha.site().configure("max_connections = 15\n");
+        pair.pair();
+        List<Connection> sessions = new ArrayList<>();
+        try {
+            assertThrows(
+                    SQLException.class,
+                    () -> {
+                        while (sessions.size() < 20) {
+                            sessions.add(alpha.connect());
+                        }
+                    });
+            alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
+            assertTrue(
+                    alpha.engine.observe().notice().orElseThrow().contains("max_connections = 15"));
+        } finally {
+            for (Connection session : sessions) {
+                session.close();
+            }
+        }
+        alpha.awaitEvents(DatabaseEvent.Code.DATABASE_NORMAL, 1);
+        assertEquals(1, alpha.reported(DatabaseEvent.Code.DATABASE_DEGRADED).size());
     }
 }

@@ -12,6 +12,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
+import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.StaleEpochException;
 import io.understudy.node.database.StandbyResult;
@@ -207,5 +208,22 @@ abstract class EngineContract {
         assertTrue(Files.exists(second) && permanent.stream().allMatch(Files::exists));
         assertFalse(beta.follow(1, 0).seeded());
         assertEquals(List.of("1"), beta.sql("SELECT id FROM items"));
+    }
+
+    @Test
+    void aFrozenStandbyIsKilledAndRestartedWithOneEvent() throws Exception {
+        pair.pair();
+        alpha.sql("INSERT INTO items VALUES (1)");
+        beta.signal("STOP");
+        alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
+
+        assertFalse(beta.follow(1, 0).seeded());
+        beta.follow(1, 0);
+
+        assertEquals(
+                List.of(DatabaseEvent.Code.DATABASE_RESTARTED),
+                beta.events.stream().map(DatabaseEvent::code).toList());
+        alpha.makeSynchronous(1);
+        Wait.until("the row", LIMIT, () -> beta.sql("SELECT id FROM items").equals(List.of("1")));
     }
 }

@@ -1,10 +1,13 @@
 package io.understudy.node.database.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Engine;
 import io.understudy.core.config.node.NodeConfiguration.Member;
+import io.understudy.core.database.DatabaseFacts;
+import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
@@ -16,6 +19,7 @@ import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.Spawner;
 import io.understudy.node.database.DatabaseEngine;
+import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.Progress;
@@ -43,9 +47,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The engines of two nodes on two loopback addresses, with real servers. */
 final class EnginePair implements AutoCloseable {
@@ -59,6 +66,7 @@ final class EnginePair implements AutoCloseable {
     /** After so many bytes a seed breaks. */
     volatile long cutAfter = Long.MAX_VALUE;
 
+    private final AtomicLong skipped = new AtomicLong();
     private final Spawner spawner = new Spawner();
     private final int port;
 
@@ -77,11 +85,21 @@ final class EnginePair implements AutoCloseable {
         beta = new Node(directory.resolve("beta"), installer, second, first);
     }
 
+    /** Moves the engines' clock forward, so that a test need not wait for their intervals. */
+    void skip(Duration time) {
+        skipped.addAndGet(time.toNanos());
+    }
+
+    private long nanos() {
+        return System.nanoTime() + skipped.get();
+    }
+
     /** One node's side. */
     final class Node {
         final Optional<Installation> installation;
         final DatabasePlace place;
         final Children children;
+        final List<DatabaseEvent> events = new CopyOnWriteArrayList<>();
         DatabaseEngine engine;
 
         private Node(Path home, Installer installer, Member self, Member peer) throws IOException {
@@ -126,12 +144,36 @@ final class EnginePair implements AutoCloseable {
                                 children,
                                 seeds,
                                 workers,
-                                System::nanoTime);
+                                EnginePair.this::nanos);
             } else if (site().engine() == Engine.MARIADB) {
-                engine = new MariaDbEngine(place, children, seeds, workers, System::nanoTime);
+                engine = new MariaDbEngine(place, children, seeds, workers, EnginePair.this::nanos);
             } else {
-                engine = PostgresEngine.adopted(place, children, seeds, workers, System::nanoTime);
+                engine =
+                        PostgresEngine.adopted(
+                                place, children, seeds, workers, EnginePair.this::nanos);
             }
+            engine.events().listen(events::add);
+        }
+
+        /** Observes the server, as the node does, until it has reported so many such events. */
+        void awaitEvents(DatabaseEvent.Code code, int count) throws Exception {
+            Wait.until(
+                    code.name(),
+                    LIMIT,
+                    () -> {
+                        TimeUnit.MILLISECONDS.sleep(50);
+                        skip(Duration.ofMillis(500));
+                        DatabaseFacts facts = engine.observe();
+                        assertNotEquals(DatabaseRole.FAILED, facts.role(), facts::toString);
+                        return reported(code).size() >= count;
+                    });
+        }
+
+        List<String> reported(DatabaseEvent.Code code) {
+            return events.stream()
+                    .filter(event -> event.code() == code)
+                    .map(DatabaseEvent::why)
+                    .toList();
         }
 
         Path data() {

@@ -47,6 +47,12 @@ abstract class Installation {
     /** Runs SQL as the local administrator in the database "app". */
     abstract String admin(String sql) throws Exception;
 
+    /** Dumps the whole server with its accounts, but not the table that {@link Writers} fill. */
+    abstract void dump(Path file) throws Exception;
+
+    /** Loads such a dump as the manual describes it. */
+    abstract void restore(Path file) throws Exception;
+
     abstract Inspection.EngineChecks checks();
 
     /** Sets up the engine's own synchronous replication, as its manual describes it. */

@@ -6,6 +6,7 @@ import io.understudy.node.database.adoption.Inspection;
 import io.understudy.node.database.mariadb.MariaDbInspection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** MariaDB as Debian configures it, without a binary log. */
 final class MariaDbInstallation extends Installation {
@@ -94,16 +95,37 @@ final class MariaDbInstallation extends Installation {
         return run(client("app", sql));
     }
 
+    @Override
+    void dump(Path file) throws Exception {
+        run(
+                tool(
+                        "mariadb-dump",
+                        "--all-databases",
+                        "--flush-privileges",
+                        "--single-transaction",
+                        "--ignore-table=app.items",
+                        "--result-file=" + file));
+    }
+
+    @Override
+    void restore(Path file) throws Exception {
+        run(tool("mariadb").redirectInput(file.toFile()));
+    }
+
     private ProcessBuilder client(String database, String sql) {
-        return new ProcessBuilder(
-                prefix.resolve("bin/mariadb").toString(),
-                "--no-defaults",
-                "--skip-ssl",
-                "-BN",
-                "--socket=" + data().resolve("mysqld.sock"),
-                "-e",
-                sql,
-                database);
+        return tool("mariadb", "-BN", "-e", sql, database);
+    }
+
+    /** Returns a client program that connects as the local administrator. */
+    ProcessBuilder tool(String program, String... arguments) {
+        ProcessBuilder tool =
+                new ProcessBuilder(
+                        prefix.resolve("bin").resolve(program).toString(),
+                        "--no-defaults",
+                        "--skip-ssl",
+                        "--socket=" + data().resolve("mysqld.sock"));
+        tool.command().addAll(List.of(arguments));
+        return tool;
     }
 
     @Override

@@ -10,15 +10,19 @@ import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
+import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.adoption.ServerSurvey;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +47,21 @@ class MariaDbTest extends AdoptionContract {
     @Override
     String ownAccountsQuery() {
         return "SELECT count(*) FROM (SELECT user FROM mysql.user UNION SELECT schema_name FROM information_schema.schemata) t WHERE user LIKE 'understudy%'";
+    }
+
+    @Override
+    List<String> accountDamage() {
+        return List.of(
+                "DROP USER understudy_admin@localhost, understudy_admin@'127.0.0.1'",
+                "ALTER USER understudy_admin@localhost IDENTIFIED BY 'other', understudy_admin@'127.0.0.1' IDENTIFIED BY 'other'",
+                "SET PASSWORD FOR understudy_replicator = PASSWORD('other')",
+                "DROP DATABASE understudy_ha",
+                "ALTER USER understudy_replicator ACCOUNT LOCK");
+    }
+
+    @Override
+    String endOwnConnections() {
+        return "KILL USER understudy_admin";
     }
 
     @Override
@@ -225,5 +244,112 @@ class MariaDbTest extends AdoptionContract {
         String all = "SELECT id FROM items ORDER BY id";
         assertEquals(List.of("1", "2", "3"), beta.sql(all));
         assertEquals(List.of("1", "2", "3"), alpha.sql(all));
+    }
+
+    @Test
+    void aDumpFromBeforeTheAdoptionLeavesAWorkingPair() throws Exception {
+        Path dump = directory.resolve("all.sql");
+        alpha.site()
+                .admin("CREATE TABLE earlier (id int PRIMARY KEY); INSERT INTO earlier VALUES (7)");
+        alpha.site().dump(dump);
+        pair.pair();
+        alpha.sql("DELETE FROM earlier");
+
+        alpha.site().restore(dump);
+
+        for (EnginePair.Node node : List.of(alpha, beta)) {
+            node.awaitEvents(DatabaseEvent.Code.DATABASE_REPAIRED, 1);
+        }
+        assertTrue(alpha.engine.stop(new Epoch(1), StopMode.ORDERLY, LIMIT).standbyHasAll());
+        beta.promote(2);
+        assertFalse(alpha.follow(2, 0).seeded());
+        beta.makeSynchronous(2);
+        assertEquals(List.of("7"), beta.sql("SELECT id FROM earlier"));
+    }
+
+    @Test
+    void changesToReadOnlyAndSemiSyncAreReported() throws Exception {
+        pair.pair();
+        alpha.site().admin("SET GLOBAL read_only = ON");
+        beta.site().admin("SET GLOBAL read_only = OFF");
+        alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
+        beta.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
+        assertTrue(alpha.engine.observe().notice().orElseThrow().contains("read_only = OFF"));
+        assertTrue(beta.engine.observe().notice().orElseThrow().contains("read_only = ON"));
+
+        Wait.until("the standby", LIMIT, () -> alpha.engine.observe().standbyAttached());
+        alpha.site().admin("SET GLOBAL rpl_semi_sync_master_enabled = OFF");
+        assertFalse(alpha.engine.observe().standbyAttached());
+    }
+
+    @Test
+    void aSiteWithABinaryLogKeepsItsRetentionOnBothNodes() throws Exception {
+        alpha.site().configure("log_bin\n");
+        pair.pair();
+        for (EnginePair.Node node : List.of(alpha, beta)) {
+            node.site().admin("FLUSH LOGS");
+        }
+        alpha.sql("INSERT INTO items VALUES (1)");
+        Wait.until("the row", LIMIT, () -> !beta.sql("SELECT id FROM items").isEmpty());
+        for (EnginePair.Node node : List.of(alpha, beta)) {
+            Path first = node.data().resolve("understudy-bin.000001");
+            Files.setLastModifiedTime(first, FileTime.fromMillis(0));
+
+            awaitHousekeeping(node, "10.1");
+            awaitHousekeeping(node, "10.2");
+
+            assertTrue(Files.exists(first));
+        }
+    }
+
+    @Test
+    void aLogThatOnlyUnderstudyNeedsIsPurgedOnceItHasExpired() throws Exception {
+        alpha.site().configure("expire_logs_days = 10\n");
+        pair.pair();
+        beta.site().admin("FLUSH LOGS; FLUSH LOGS");
+        Path expired = beta.data().resolve("understudy-bin.000001");
+        Path recent = beta.data().resolve("understudy-bin.000002");
+        Instant now = Files.getLastModifiedTime(recent).toInstant();
+        Files.setLastModifiedTime(recent, FileTime.from(now.minus(Duration.ofDays(9))));
+        Files.setLastModifiedTime(expired, FileTime.from(now.minus(Duration.ofDays(11))));
+
+        awaitHousekeeping(beta, "10.1");
+        awaitHousekeeping(beta, "10.2");
+
+        assertEquals(List.of(false, true), List.of(Files.exists(expired), Files.exists(recent)));
+    }
+
+    /**
+     * Makes the system tables look older, and waits until the periodic work asks for an upgrade.
+     */
+    private void awaitHousekeeping(EnginePair.Node node, String series) throws Exception {
+        Files.writeString(node.data().resolve("mariadb_upgrade_info"), series + ".48-MariaDB");
+        Wait.until(
+                "the advice",
+                LIMIT,
+                () -> {
+                    pair.skip(Duration.ofSeconds(1));
+                    return node.engine
+                            .observe()
+                            .notice()
+                            .orElse("")
+                            .contains(series + "; run mariadb-upgrade");
+                });
+    }
+
+    @Test
+    void aStandbyThatWasAwayDuringResetMasterSkipsNoTransaction() throws Exception {
+        pair.pair();
+        alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
+        beta.engine.stop(new Epoch(1), StopMode.ORDERLY, LIMIT);
+        alpha.site().admin("RESET MASTER");
+        alpha.awaitEvents(DatabaseEvent.Code.DATABASE_REPAIRED, 1);
+        for (int id = 1; id <= 20; id++) {
+            alpha.sql("INSERT INTO items VALUES (" + id + ")");
+        }
+
+        beta.follow(1, 0);
+
+        Wait.until("every row", LIMIT, () -> beta.sql("SELECT id FROM items").size() == 20);
     }
 }

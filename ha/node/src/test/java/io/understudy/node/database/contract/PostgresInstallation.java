@@ -117,6 +117,31 @@ final class PostgresInstallation extends Installation {
         return run(psql("app", sql));
     }
 
+    @Override
+    void dump(Path file) throws Exception {
+        Files.writeString(
+                file,
+                run(
+                                asOwner(
+                                        programs.resolve("pg_dumpall"),
+                                        "-h",
+                                        home,
+                                        "-p",
+                                        port,
+                                        "--clean",
+                                        "--if-exists",
+                                        "--exclude-database=app",
+                                        "--exclude-database=postgres"))
+                        + "\n");
+    }
+
+    @Override
+    void restore(Path file) throws Exception {
+        run(
+                asOwner(programs.resolve("psql"), "-Xq", "-h", home, "-p", port, "-d", "postgres")
+                        .redirectInput(file.toFile()));
+    }
+
     private ProcessBuilder psql(String database, String sql) throws IOException {
         return asOwner(
                 programs.resolve("psql"),
