@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.IntStream;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executors;
+import io.understudy.host.process.Spawner;
 import io.understudy.core.recovery.Obstacle;
 import io.understudy.core.service.ServiceFacts;
 import java.io.IOException;
@@ -43,6 +47,20 @@ class HostHealthTest {
 
         health.check();
         assertEquals(List.of(), health.facts(false));
+    }
+
+    @Test
+    void theRealProbePassesUntilTheSpawnerFails() {
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        HostHealth health;
+        try (Spawner spawner = new Spawner()) {
+            health = HostHealth.start(spawner, thread);
+            thread.shutdownNow();
+            IntStream.range(0, 10).forEach(i -> health.check());
+            assertEquals(List.of(), health.facts(false));
+        }
+        IntStream.range(0, 10).forEach(i -> health.check());
+        assertEquals(Set.of(Obstacle.PROCESS_FAILED), Obstacle.ofFailed(health.facts(false)));
     }
 
     @Test
