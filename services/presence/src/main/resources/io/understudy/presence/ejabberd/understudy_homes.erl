@@ -242,9 +242,10 @@ mark_strays(To, Virtual) ->
         is_map_key(Home, To), is_tuple(Address), not lists:member(Address, Virtual)],
     going().
 
-%% A wave is smaller by those who still wait at the other server.
+%% A wave is smaller by those who still wait at the other server. One that is starting has no count.
 wave(Least, Most) ->
-    Waiting = [Count || {ok, Count} <- erpc:multicall(nodes(), ?MODULE, arriving, [], ?ASK_MILLIS)],
+    Waiting = [Count || {ok, Count} <- erpc:multicall(nodes(), ?MODULE, arriving, [], ?ASK_MILLIS),
+                        is_integer(Count)],
     wave(case Waiting of [Count] -> max(Least, Most - Count); _ -> Least end).
 
 wave(Most) ->

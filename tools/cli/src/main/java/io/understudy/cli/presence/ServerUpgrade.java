@@ -30,7 +30,7 @@ final class ServerUpgrade {
     private static final Duration LOOK = Duration.ofMillis(250);
     private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
     private static final Pattern PASSING =
-            Pattern.compile("\\[(PEER_NOT_IN_SYNC|PEER_NOT_ABLE|BUSY)]");
+            Pattern.compile("\\[(NOT_IN_SYNC|PEER_NOT_READY|OPERATION_UNDER_WAY)]");
     private static final Duration MOVE_LIMIT = Duration.ofMinutes(3);
 
     /** Longer than the longest {@code stop-limit}, which waves may take. */
