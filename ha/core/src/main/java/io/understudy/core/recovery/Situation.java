@@ -308,6 +308,11 @@ public final class Situation implements Cloneable {
         return followed;
     }
 
+    /** Returns whether an operator has asked for this node's replicas to be rebuilt. */
+    public boolean rebuildRequested() {
+        return request.filter(asked -> asked.action() == OperatorAction.RESYNC).isPresent();
+    }
+
     /** Returns whether an operator's request is being carried out here. */
     public boolean asked() {
         return request.isPresent();

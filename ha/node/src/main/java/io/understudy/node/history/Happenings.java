@@ -25,6 +25,7 @@ import io.understudy.host.volume.SpaceLevel;
 import io.understudy.host.volume.VolumeListener;
 import io.understudy.node.address.ByHand;
 import io.understudy.node.configuration.RecentChanges;
+import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.StandbyResult;
 import io.understudy.node.face.Events;
 import java.time.Duration;
@@ -124,6 +125,14 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
                     "WARNING",
                     Map.of("node", here, "database", database, "path", result.aside().get()));
         }
+    }
+
+    public void database(InstanceName instance, DatabaseEvent event) {
+        append(
+                instance,
+                event.code().name(),
+                event.code().severity(),
+                Map.of("node", here, "why", event.why()));
     }
 
     public void filesSetAside(InstanceName instance, String directory) {

@@ -238,14 +238,12 @@ public record Instances(
      * Asks the ledger for the last epoch that began with an accepted loss. The recovery's own view
      * of the ledger may be older than {@code tenure} when a node has just started.
      *
-     * @return empty if no majority answers, no engine needs it, or every failover may lose commits
+     * @return empty if no majority answers, there is no database, or every failover may lose
+     *     commits
      */
     Optional<Epoch> lossEpoch(InstanceConfiguration instance, Epoch tenure)
             throws InterruptedException {
-        boolean needed =
-                instance.databases().stream()
-                        .anyMatch(d -> d.engine() == DatabaseConfiguration.Engine.MARIADB);
-        if (!needed || data(instance) == Settings.Data.ASYNCHRONOUS) {
+        if (instance.databases().isEmpty() || data(instance) == Settings.Data.ASYNCHRONOUS) {
             return Optional.empty();
         }
         try {

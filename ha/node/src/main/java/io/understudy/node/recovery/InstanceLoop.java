@@ -1,6 +1,7 @@
 package io.understudy.node.recovery;
 
 import io.understudy.cluster.votes.LeaseVotes;
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.ledger.Ledger;
@@ -81,12 +82,26 @@ public final class InstanceLoop implements AutoCloseable {
                     StepOutcome.FAILED,
                     Optional.of("the two nodes have not rejoined yet"));
         }
+        if (step.step() == Step.DATABASE_STANDBY && situation.rebuildRequested()) {
+            parts.instance().databases().forEach(one -> parts.engine(one.name()).requestRebuild());
+        }
         return LastCopySteps.covers(step.step())
                 ? all.lastCopies().carryOut(instance, step)
                 : parts.carryOut(step);
     }
 
     void begin() {
+        for (DatabaseConfiguration database : parts.instance().databases()) {
+            parts.engine(database.name())
+                    .events()
+                    .listen(
+                            event ->
+                                    around.decisions()
+                                            .carryOut(
+                                                    () ->
+                                                            around.happenings()
+                                                                    .database(instance, event)));
+        }
         around.guard().noLease(instance, situation.epoch());
         post(new Event.Start());
     }
