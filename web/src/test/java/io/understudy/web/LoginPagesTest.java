@@ -133,14 +133,14 @@ class LoginPagesTest {
                     (() => {
                       const data = new DataTransfer();
                       const rows = ["用户名,密码,用户组,到期日,房间",
-                        "王小明,Birch-41q,Studnets,2027-06-30,B-204", "陈雨,Birch-52r,,31/12/2026,"];
+                        "王小明,Birch-41q,Studnets,2027-06-30,B-204", "陈雨,Birch-52r,,01/12/2026,"];
                       data.items.add(new File([rows.join("\\n")], "guests.csv"));
                       const field = document.getElementById("sheet-file");
                       field.files = data.files;
                       field.dispatchEvent(new Event("change", { bubbles: true }));
                     })()
                     """);
-            browser.until("document.body?.innerText.includes('31/12/2026')");
+            browser.until("document.body?.innerText.includes('01/12/2026')");
             assertTrue(text(browser, "#all").contains("Enter a date such as 2026-12-31."));
             assertTrue(text(browser, "#all").contains("Studnets"));
             assertTrue(text(browser, "#sheet-values").contains("2027-06-30T23:59:59+08:00"));

@@ -1,5 +1,6 @@
 package io.understudy.ejb.imports;
 
+import io.understudy.part.sheet.DateOrders;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import io.understudy.part.sheet.ColumnChoice;
@@ -39,6 +40,7 @@ final class SpooledSheet {
     private final SpoolFile parsed;
     private final SheetSubject subject;
     private final List<String> fields;
+    private final DateOrders dates = new DateOrders();
     private SheetLayout layout;
     private int rows;
 
@@ -70,6 +72,7 @@ final class SpooledSheet {
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(parsed.output()));
             for (var entry = reader.next(); entry.isPresent(); entry = reader.next()) {
                 write(out, entry.get(), mapped);
+                dates.observe(entry.get().cells());
                 if (out.size() > MAX_BYTES) {
                     throw new ServiceException(
                             Kind.MALFORMED_REQUEST, "sheet-unpacked", MAX_BYTES >> 20);
@@ -120,13 +123,13 @@ final class SpooledSheet {
         }
     }
 
-    private static SheetReader.Entry read(DataInputStream in, List<String> mapped)
-            throws IOException {
+    private SheetReader.Entry read(DataInputStream in, List<String> mapped) throws IOException {
         int row = in.readInt();
         boolean overflows = in.readBoolean();
         Map<String, String> cells = new HashMap<>();
         for (String field : mapped) {
-            cells.put(field, new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8));
+            String cell = new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
+            cells.put(field, dates.resolve(field, cell));
         }
         return new SheetReader.Entry(row, cells, overflows);
     }

@@ -97,14 +97,28 @@ class RadiusImportTest extends RadiusBeans {
     @Test
     void oneFaultyRowKeepsAllOut() throws Exception {
         SheetReport report =
-                importUsers("name,password,ends\nann,x,\nbob,y,31/12/2026\nann,z,\n", "li.wei");
+                importUsers("name,password,ends\nann,x,\nbob,y,01/12/2026\nann,z,\n", "li.wei");
         assertEquals(
                 List.of(
-                        new SheetFault(3, "ends", "NO_DAY", "31/12/2026"),
+                        new SheetFault(3, "ends", "NO_DAY", "01/12/2026"),
                         new SheetFault(4, "name", "TWICE", "ann")),
                 report.faults());
         assertEquals(0, report.id());
         assertEquals(0, users.list(ALL, "", 5).total());
+    }
+
+    @Test
+    void aDateInTheLastRowSettlesTheOrderOfItsColumn() throws Exception {
+        SheetReport report =
+                importUsers(
+                        "name;password;ends;vlan\nann;x;01.02.2037;1\u00a0200\nbob;y;31.12.2037;\n",
+                        "li.wei");
+        assertEquals(List.of(), report.faults());
+        assertEquals("1200", report.preview().get(0).values().get("vlan"));
+        assertEquals(
+                2,
+                importUsers("name,ends,vlan\nann,2037-02-01,1200\nbob,2037-12-31,\n", "li.wei")
+                        .same());
     }
 
     private static List<String> faults(SheetReport report) {

@@ -34,7 +34,7 @@ final class Vlans {
             return Optional.empty();
         }
         if (LIST.matcher(narrow).matches()) {
-            return Optional.of(narrow);
+            return Cells.hasGrouping(text) ? Optional.empty() : Optional.of(narrow);
         }
         boolean isName =
                 text.codePoints().anyMatch(Character::isLetter)

@@ -17,6 +17,11 @@ class VlansTest {
         "３０, 30",
         "030, 30",
         "4094, 4094",
+        "1\u00a0200, 1200",
+        "1\u202f200, 1200",
+        "1\u2019200, 1200",
+        "'1.200,00', 1200",
+        "1 200, 1 200",
         "guests, guests",
         "访客, 访客",
         "10 20, 10 20",
@@ -29,7 +34,23 @@ class VlansTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"#N/A", "N/A", "-", "—", "无", "0", "4095", "-5", "10.5", "1.000", "1E+03"})
+            strings = {
+                "#N/A",
+                "N/A",
+                "-",
+                "—",
+                "无",
+                "0",
+                "4095",
+                "-5",
+                "10.5",
+                "1.000",
+                "1E+03",
+                "1,200",
+                "10\u00a020",
+                "100\u00a0200",
+                "1\u00a0200-1\u00a0300"
+            })
     void refusesEverythingElse(String text) {
         assertEquals(Optional.empty(), Vlans.parse(text));
     }

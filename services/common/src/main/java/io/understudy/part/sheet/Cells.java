@@ -19,11 +19,27 @@ public final class Cells {
     /** Not three zeros: {@code 1.000} is a thousand in some countries. */
     private static final Pattern WHOLE_NUMBER = Pattern.compile("(\\d{1,9})(?:[.,]00?)?");
 
+    /** What only groups digits: no-break and thin spaces, and the apostrophes of Switzerland. */
+    private static final String GROUPING = "[\\u00A0\\u2007\\u2009\\u202F'\\u2019]";
+
+    private static final String GROUPED =
+            "[1-9]\\d{0,2}(?:" + GROUPING + "\\d{3}){1,6}(?:[.,]00?)?";
+
+    /** A comma or a dot groups for certain if it is repeated, or the other one follows. */
+    private static final Pattern GROUPED_NUMBER =
+            Pattern.compile(
+                    GROUPED
+                            + "|[1-9]\\d{0,2}(?:(?:,\\d{3}){2}|(?:\\.\\d{3}){2}"
+                            + "|(?:,\\d{3}){1,2}\\.00?|(?:\\.\\d{3}){1,2},00?)");
+
+    private static final Pattern GROUPING_IN_DIGITS =
+            Pattern.compile("\\p{Nd}" + GROUPING + "\\p{Nd}");
+
     private static final Pattern SCIENTIFIC = Pattern.compile("\\d(?:[.,]\\d+)?[Ee]\\+\\d{2,3}");
 
     /** A student number with decimals or thousands separators. */
     private static final Pattern FORMATTED_NUMBER =
-            Pattern.compile("\\d{5,}[.,]00?|\\d{1,3}(?:,\\d{3}){1,6}(?:\\.00?)?");
+            Pattern.compile("\\d{5,}[.,]00?|\\d{1,3}(?:,\\d{3}){1,6}(?:\\.00?)?|" + GROUPED);
 
     private static final Pattern FORMULA_ERROR =
             Pattern.compile(
@@ -76,9 +92,25 @@ public final class Cells {
         return trim(Normalizer.normalize(text, Normalizer.Form.NFKC));
     }
 
-    /** Reads {@code 10}, {@code 010}, {@code 10.0} or full-width digits; empty for other text. */
+    /** Returns whether a sign that groups digits stands between two of them. */
+    public static boolean hasGrouping(String text) {
+        return GROUPING_IN_DIGITS.matcher(text).find();
+    }
+
+    /** Returns a number without the signs that certainly group its digits; other text as it is. */
+    public static String ungrouped(String text) {
+        String trimmed = trim(text);
+        return GROUPED_NUMBER.matcher(trimmed).matches()
+                ? trimmed.replaceAll("\\D(?=\\d{3})|[.,]00?$", "")
+                : text;
+    }
+
+    /**
+     * Reads {@code 10}, {@code 010}, {@code 10.0}, {@code 1'200} or full-width digits; empty for
+     * other text.
+     */
     public static OptionalInt wholeNumber(String text) {
-        Matcher number = WHOLE_NUMBER.matcher(narrow(text));
+        Matcher number = WHOLE_NUMBER.matcher(narrow(ungrouped(text)));
         return number.matches()
                 ? OptionalInt.of(Integer.parseInt(number.group(1)))
                 : OptionalInt.empty();

@@ -1,5 +1,6 @@
 package io.understudy.licences.store;
 
+import io.understudy.part.sheet.Cells;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
@@ -48,9 +49,11 @@ public final class LicenceFields extends FieldReader {
         return Objects.requireNonNullElse(note(field, value), "");
     }
 
-    /** Returns a number from 1 on, also in wide digits or with commas between its thousands. */
+    /** Returns a number from 1 on, also in wide digits or with its thousands grouped. */
     public int count(String field, String value) {
-        String text = narrow(value).replaceAll("(?<=\\d),(?=\\d{3}\\b)|\\.0{1,2}$", "");
+        String text =
+                narrow(Cells.ungrouped(plain(value)))
+                        .replaceAll("(?<=\\d)[, ](?=\\d{3}\\b)|\\.0{1,2}$", "");
         int count = text.matches("\\d{1,7}") ? Integer.parseInt(text) : 0;
         if (count < 1 || count > MOST) {
             add(field, FieldFault.NO_COUNT, plain(value));
