@@ -32,6 +32,12 @@ SELECT statement FROM (
                      CASE relreplident WHEN 'f' THEN 'FULL' ELSE 'NOTHING' END)
     FROM user_class WHERE relkind = 'r' AND relreplident IN ('f', 'n')
   UNION ALL
+    SELECT 7, format('ALTER TABLE %s REPLICA IDENTITY USING INDEX %I;', indrelid::regclass, relname)
+    FROM user_class JOIN pg_index ON indexrelid = oid WHERE indisreplident
+  UNION ALL
+    SELECT 7, format('ALTER INDEX %s ALTER COLUMN %s SET STATISTICS %s;', relation, attnum, attstattarget)
+    FROM user_column JOIN pg_index ON indexrelid = attrelid WHERE indisvalid AND attstattarget IS NOT NULL
+  UNION ALL
     SELECT 7, format('ALTER TABLE %s CLUSTER ON %I;', indrelid::regclass, relname)
     FROM user_class JOIN pg_index ON indexrelid = oid WHERE indisclustered
   UNION ALL

@@ -26,7 +26,7 @@ SELECT pg_describe_object(classid, oid, 0), statement FROM (
     SELECT 'pg_proc'::regclass, oid, pg_get_functiondef(oid) || ';' FROM user_routine
   UNION ALL
     SELECT 'pg_class'::regclass, c.oid,
-           format(E'CREATE %sTABLE %s (\n%s\n)%s;%s',
+           format(E'CREATE %sTABLE %s (\n%s\n)%s;%s%s',
                CASE relpersistence WHEN 'u' THEN 'UNLOGGED ' END, name,
                (SELECT string_agg('    ' || concat(definition,
                     CASE attgenerated
@@ -43,6 +43,15 @@ SELECT pg_describe_object(classid, oid, 0), statement FROM (
                     SELECT format('toast.%I = %L', option_name, option_value)
                     FROM pg_class toast, pg_options_to_table(toast.reloptions) WHERE toast.oid = c.reltoastrelid
                 ) options (option)),
+               (SELECT string_agg(format(E'\nALTER TABLE ONLY %s ALTER COLUMN %I SET %s;', name, attname, setting),
+                                  '' ORDER BY attnum, setting)
+                FROM user_column, unnest(ARRAY[
+                    'STATISTICS ' || attstattarget,
+                    'STORAGE ' || CASE nullif(attstorage, typstorage) WHEN 'p' THEN 'PLAIN'
+                        WHEN 'e' THEN 'EXTERNAL' WHEN 'm' THEN 'MAIN' WHEN 'x' THEN 'EXTENDED' END,
+                    'COMPRESSION ' || CASE attcompression WHEN 'p' THEN 'pglz' WHEN 'l' THEN 'lz4' END,
+                    '(' || array_to_string(attoptions, ', ') || ')']) setting
+                WHERE attrelid = c.oid AND setting IS NOT NULL),
                (SELECT string_agg(format(E'\nALTER TABLE %s ADD CONSTRAINT %I %s;%s',
                                          name, conname, pg_get_constraintdef(k.oid),
                                          (SELECT format(E'\nALTER INDEX %s SET (%s);', i.name,

@@ -143,7 +143,18 @@ class DatabaseToolsTest {
 
         runScript(target, Files.readAllBytes(file));
 
-        assertEquals(Files.readString(file), succeed("db", "dump", "nms/" + target));
+        String restored = succeed("db", "dump", "nms/" + target);
+        assertEquals(Files.readString(file), restored);
+        for (String setting :
+                List.of(
+                        "a SET STATISTICS 500",
+                        "(n_distinct=-0.5)",
+                        "STORAGE EXTERNAL",
+                        "COMPRESSION pglz",
+                        "1 SET STATISTICS 300",
+                        "IDENTITY USING INDEX tuned_a")) {
+            assertTrue(restored.contains(setting), setting);
+        }
         assertEquals(
                 List.of(
                         "select | twice | next",
@@ -165,8 +176,9 @@ class DatabaseToolsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "CREATE TABLE t (a int) PARTITION BY LIST (a) | table public.t",
-                "CREATE TABLE p (); CREATE TABLE t () INHERITS (p) | table public.t",
+                "CREATE TABLE t (a int) PARTITION BY LIST (a) | table public.t (PARTITION BY)",
+                "CREATE TABLE p (); CREATE TABLE t () INHERITS (p) | public.t (INHERITS)",
+                "CREATE TABLE t (); ALTER TABLE t ENABLE ROW LEVEL SECURITY | (ROW LEVEL SECURITY)",
                 "CREATE MATERIALIZED VIEW t AS SELECT 1 | materialized view public.t",
                 "CREATE TABLE t (); CREATE POLICY p ON t USING (true) | policy p",
                 "CREATE AGGREGATE t (int) (sfunc = int4pl, stype = int) | function public.t",

@@ -28,6 +28,13 @@ CREATE UNLOGGED TABLE event (
     EXCLUDE USING gist (during WITH &&)
 );
 CREATE TABLE no_columns ();
+CREATE TABLE tuned (a int NOT NULL, "b c" text);
+ALTER TABLE tuned ALTER a SET STATISTICS 500, ALTER a SET (n_distinct = -0.5),
+    ALTER "b c" SET STORAGE EXTERNAL, ALTER "b c" SET COMPRESSION pglz;
+CREATE UNIQUE INDEX tuned_a ON tuned (a);
+CREATE INDEX tuned_lower ON tuned (lower("b c"));
+ALTER INDEX tuned_lower ALTER COLUMN 1 SET STATISTICS 300;
+ALTER TABLE tuned REPLICA IDENTITY USING INDEX tuned_a;
 CREATE INDEX event_recent ON event (at DESC) WHERE ratio > 0;
 ALTER TABLE event CLUSTER ON event_pkey;
 ALTER TABLE event REPLICA IDENTITY FULL;
