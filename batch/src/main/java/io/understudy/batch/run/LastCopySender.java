@@ -1,5 +1,6 @@
 package io.understudy.batch.run;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.batch.control.CopyRequest;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.core.config.database.ColdDatabase;
@@ -49,7 +50,10 @@ record LastCopySender(
             if (copy.ownChanges()) {
                 throw failure(
                         Phrase.of(
-                                "heard.last-copy-own-changes", database, standby(instance), name));
+                                "heard.last-copy-own-changes",
+                                ShellWord.of(database),
+                                standby(instance),
+                                name));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.understudy.batch.set;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.core.config.parse.SavedText;
@@ -55,7 +56,8 @@ public final class SetKey {
     }
 
     private static SetException unusable(Path file, Phrase why, Throwable cause) {
-        return new SetException(Kind.OTHER_KEY, why, Phrase.of("heard.do-key", file), cause);
+        return new SetException(
+                Kind.OTHER_KEY, why, Phrase.of("heard.do-key", ShellWord.of(file)), cause);
     }
 
     /** Returns by what the key is told from others; says nothing of it. */

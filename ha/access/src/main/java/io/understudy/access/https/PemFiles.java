@@ -1,5 +1,6 @@
 package io.understudy.access.https;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.X509Certificates;
@@ -84,8 +85,8 @@ record PemFiles(List<X509Certificate> certificates, List<Key> keys) {
         String kind = block.label();
         if (block.isEncrypted()) {
             throw new IOException(
-                    "the key in %1$s has a password, which cannot be entered at startup: install it with understudy certificates install, or run openssl pkey -in %1$s -out %1$s.open, and remove the old one"
-                            .formatted(file));
+                    "the key in %1$s has a password, which cannot be entered at startup: install it with understudy certificates install, or run openssl pkey -in %2$s -out %2$s.open, and remove the old one"
+                            .formatted(file, ShellWord.of(file)));
         }
         byte[] encoded;
         try {

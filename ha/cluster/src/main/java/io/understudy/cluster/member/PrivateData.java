@@ -1,5 +1,6 @@
 package io.understudy.cluster.member;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.node.NodeConfiguration;
 import java.io.IOException;
@@ -66,9 +67,10 @@ final class PrivateData {
                     .log(
                             System.Logger.Level.WARNING,
                             "other users may be able to read {0} ({1}); as its owner, run chmod go="
-                                    + " {0}",
+                                    + " {2}",
                             path,
-                            e.getMessage());
+                            e.getMessage(),
+                            ShellWord.of(path));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.cluster.peer;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.core.config.parse.SavedText;
 import java.io.IOException;
@@ -101,14 +102,17 @@ public final class Secret {
                         what
                                 + " does not exist or is not a file. Copy it from another member,"
                                 + " or make the first one with: (umask 077; openssl rand -hex 32 > "
-                                + file
+                                + ShellWord.of(file)
                                 + ")");
             }
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
             if (!OWNER_ONLY.containsAll(permissions)) {
                 throw new SecretException(
                         "%s has permissions %s and others may read it. Run: chmod 600 %s"
-                                .formatted(what, PosixFilePermissions.toString(permissions), file));
+                                .formatted(
+                                        what,
+                                        PosixFilePermissions.toString(permissions),
+                                        ShellWord.of(file)));
             }
             if (Files.size(file) > MAXIMUM_BYTES) {
                 throw new SecretException(

@@ -1,5 +1,6 @@
 package io.understudy.cli.copy;
 
+import io.understudy.core.text.ShellWord;
 import static io.understudy.cli.text.Columns.cut;
 import static io.understudy.cli.text.Columns.fit;
 import static io.understudy.cli.text.Columns.right;
@@ -153,7 +154,7 @@ final class CopiesScreen {
         }
         if (copy.waitingSet() != null) {
             wrapped(2, words.text("copies.waits", copy.waitingSet()), style::warning);
-            String names = view.instance() + " " + database.name();
+            String names = view.instance() + " " + ShellWord.of(database.name());
             lines.add("    understudy restore run " + names + " --replace-own");
         }
         CopySetView.Drill drill = copy.drill();

@@ -1,5 +1,6 @@
 package io.understudy.cli.demo;
 
+import io.understudy.core.text.ShellWord;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
@@ -67,7 +68,7 @@ final class Demo {
         Path file = Endpoints.of(console.environment()).ofDemo().file();
         return KnownNodes.read(console).preferred().equals(List.of(entries()))
                 ? Optional.empty()
-                : Optional.of("export UNDERSTUDY_ENDPOINTS='" + file + "'");
+                : Optional.of("export UNDERSTUDY_ENDPOINTS=" + ShellWord.of(file));
     }
 
     NodeClient client() {

@@ -1,5 +1,6 @@
 package io.understudy.cli.demo;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.node.StartupProgress;
@@ -109,7 +110,7 @@ final class DemoMember {
     private void awaitStartRequest() {
         StopMarker marker = new StopMarker(layout.data(name));
         if (marker.isSet() && !isStopping()) {
-            console.say("demo.member-stopped", name, marker.file());
+            console.say("demo.member-stopped", name, ShellWord.of(marker.file()));
         }
         while (marker.isSet() && !isStopping()) {
             LockSupport.parkNanos(RESTART_NANOS);

@@ -1,5 +1,6 @@
 package io.understudy.cli.devices;
 
+import io.understudy.core.text.ShellWord;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
@@ -50,7 +51,7 @@ final class DeviceHistory {
     private long latestChange() {
         JsonNode versions = client.get(path);
         if (versions.isEmpty()) {
-            throw console.failure(ExitCode.FAILED, "devices.no-history", device);
+            throw console.failure(ExitCode.FAILED, "devices.no-history", ShellWord.of(device));
         }
         for (JsonNode version : versions) {
             if (version.path("changed").asBoolean()) {

@@ -1,5 +1,6 @@
 package io.understudy.cli.keepalived;
 
+import io.understudy.core.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -66,8 +67,6 @@ record Script(List<String> words) {
     }
 
     private String quoted() {
-        return words.stream()
-                .map(w -> w.matches("[\\w/.,:@%+-]+") ? w : "'" + w.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
+        return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.cli.node;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.core.node.NodeName;
@@ -100,7 +101,7 @@ public final class DataDirectory implements AutoCloseable {
         for (Path above = path.toRealPath().getParent(); above != null; above = above.getParent()) {
             if (!Files.getPosixFilePermissions(above)
                     .contains(PosixFilePermission.OTHERS_EXECUTE)) {
-                throw console.failure(ExitCode.FAILED, "data.closed", path, above);
+                throw console.failure(ExitCode.FAILED, "data.closed", path, ShellWord.of(above));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.understudy.node.database.adoption;
 
+import io.understudy.core.text.ShellWord;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.cluster.register.DurableFile;
@@ -97,7 +98,8 @@ public final class AdoptedServer {
         Path marker = layout.data().resolve(ADOPTABLE);
         if (!create && !directory.creationWasCut() && !Files.exists(marker)) {
             throw new DatabaseException(
-                    Phrase.of("heard.adopt-foreign", place, layout.data(), marker).toString());
+                    Phrase.of("heard.adopt-foreign", place, layout.data(), ShellWord.of(marker))
+                            .toString());
         }
     }
 

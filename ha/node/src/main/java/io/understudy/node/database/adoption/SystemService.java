@@ -1,5 +1,6 @@
 package io.understudy.node.database.adoption;
 
+import io.understudy.core.text.ShellWord;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.cluster.register.DurableFile;
@@ -63,9 +64,14 @@ record SystemService(ServerLayout layout, Children children, Path log) {
     List<String> enableCommands() {
         List<String> commands = new ArrayList<>();
         if (Files.exists(formerStartConf())) {
-            commands.add("mv " + formerStartConf() + " " + startConf());
+            commands.add("mv " + ShellWord.of(formerStartConf()) + " " + ShellWord.of(startConf()));
         }
-        dropIn().ifPresent(file -> commands.add("rm " + file + " && systemctl daemon-reload"));
+        dropIn().ifPresent(
+                        file ->
+                                commands.add(
+                                        "rm "
+                                                + ShellWord.of(file)
+                                                + " && systemctl daemon-reload"));
         return commands;
     }
 
