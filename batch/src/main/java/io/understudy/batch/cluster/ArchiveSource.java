@@ -1,5 +1,6 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.backup.EntryReader;
@@ -42,6 +43,7 @@ final class ArchiveSource {
     private static final String HOST = "/cluster-backup/host";
     private static final String AUDIT = "/cluster-backup/audit";
     private static final String DATABASE = "/cluster-backup/database";
+    private static final String UNCOPIED = "/cluster-backup/uncopied";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** A base backup begins with a checkpoint, during which nothing is sent. */
@@ -72,6 +74,15 @@ final class ArchiveSource {
                 .handleStream(
                         DATABASE,
                         (request, out) -> copy(request.as(BackupManifest.Database.class), out));
+        node.server()
+                .handleStream(
+                        UNCOPIED,
+                        (request, out) ->
+                                out.write(
+                                        PeerJson.write(
+                                                uncopiedHere(
+                                                        request.as(
+                                                                BackupManifest.Database.class)))));
     }
 
     private BackupManifest.Host host() {
@@ -92,11 +103,18 @@ final class ArchiveSource {
                 if (one.adoption().isPresent()) {
                     warnings.add(Phrase.of("adopt.not-in-backup", name + "/" + one.name()));
                 } else {
-                    databases.add(new BackupManifest.Database(name, one.name()));
+                    BackupManifest.Database database =
+                            new BackupManifest.Database(name, one.name());
+                    databases.add(database);
+                    uncopied(database).ifPresent(warnings::add);
                 }
             }
             instance.files()
                     .forEach(one -> warnings.add(Phrase.of("files.not-in-backup", one.path())));
+            instance.hooks().stream()
+                    .map(hook -> hook.run().get(0))
+                    .distinct()
+                    .forEach(program -> warnings.add(Phrase.of("backup.without-hook", program)));
             instance.copies().stream()
                     .flatMap(plan -> plan.databases().stream())
                     .filter(cold -> cold.engine().replaces())
@@ -129,6 +147,42 @@ final class ArchiveSource {
                         warnings);
         RestorePlan.check(manifest);
         return manifest;
+    }
+
+    /** Names the tables that a base backup leaves empty. A node of an earlier release cannot. */
+    private Optional<Phrase> uncopied(BackupManifest.Database database) throws IOException {
+        NodeName active =
+                node.active(InstanceName.of(database.instance()))
+                        .orElseThrow(() -> notServed(database));
+        try {
+            List<String> tables =
+                    active.equals(node.node().name())
+                            ? uncopiedHere(database)
+                            : List.of(
+                                    peers.ask(active, UNCOPIED, database, String[].class, TIMEOUT));
+            return tables.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            Phrase.of(
+                                    "backup.without-unlogged",
+                                    database,
+                                    UncopiedTables.list(tables)));
+        } catch (IOException e) {
+            return Optional.of(Phrase.of("backup.unlogged-unknown", database, active));
+        }
+    }
+
+    private List<String> uncopiedHere(BackupManifest.Database database) throws IOException {
+        try {
+            return keeper(database).uncopiedTables();
+        } catch (DatabaseException e) {
+            throw notCopied(database, e);
+        }
+    }
+
+    private CopyKeeper keeper(BackupManifest.Database database) throws BackupException {
+        return node.keeper(InstanceName.of(database.instance()), database.name())
+                .orElseThrow(() -> notServed(database));
     }
 
     /** The file may have been edited since the start; the data needs the secret that is in use. */
@@ -248,11 +302,8 @@ final class ArchiveSource {
     }
 
     private void copy(BackupManifest.Database database, OutputStream out) throws IOException {
-        CopyKeeper keeper =
-                node.keeper(InstanceName.of(database.instance()), database.name())
-                        .orElseThrow(() -> notServed(database));
         try {
-            keeper.copy(out);
+            keeper(database).copy(out);
         } catch (DatabaseException e) {
             throw e.getCause() instanceof BackupException own ? own : notCopied(database, e);
         } catch (InterruptedException e) {

@@ -1,5 +1,14 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.cluster.document.YamlDocument;
+import io.understudy.core.config.parse.Scalars;
+import io.understudy.core.config.service.Probe;
+import java.util.regex.MatchResult;
+import java.util.Locale;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.attribute.PosixFileAttributes;
 import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.backup.HostFile;
 import io.understudy.core.config.database.ColdDatabase;
@@ -43,8 +52,12 @@ final class HostFileCollector {
             Pattern.compile(
                     "(?!data\\.directory|licences\\.host-file).*(-files?|-directory|\\.templates)");
 
-    private static final Pattern SECRET_FILE =
-            Pattern.compile("(?m)^[^#\\n]*?secret-file\\s*:\\s*[\"']?([^\\s,}\"']+)");
+    /** A line of PostgreSQL's settings that names a file or a directory of files. */
+    private static final Pattern DATABASE_FILE =
+            Pattern.compile(
+                    "(?im)^[ \\t]*(include(?:_if_exists|_dir)?|ssl_\\w+_file|ssl_crl_dir"
+                            + "|krb_server_keyfile)(?:[ \\t]*=[ \\t]*|[ \\t]+|(?='))"
+                            + "(?:'((?:[^'\\n]|'')*)'|([^\\s#']+))");
 
     private final NodeAccess node;
     private final Path data;
@@ -79,10 +92,16 @@ final class HostFileCollector {
     private void addInstance(InstanceConfiguration instance) {
         for (ServiceConfiguration service : instance.services()) {
             settingsFile(service.start()).ifPresent(file -> addSettings(data.resolve(file)));
+            if (service.probe() instanceof Probe.Jdbc probe) {
+                probe.passwordFile().ifPresent(file -> add(data.resolve(file)));
+            }
         }
         for (DatabaseConfiguration database : instance.databases()) {
-            String home = "databases/" + instance.name() + "/" + database.name();
-            addIfPresent(data.resolve(home).resolve("settings").resolve("local.conf"));
+            Path home = data.resolve("databases/" + instance.name() + "/" + database.name());
+            Path local = home.resolve("settings").resolve("local.conf");
+            if (Files.exists(local)) {
+                addDatabaseSettings(local, home.resolve("data"));
+            }
         }
         if (instance.copies().isPresent()) {
             CopyPlan plan = instance.copies().get();
@@ -90,6 +109,44 @@ final class HostFileCollector {
             for (ColdDatabase database : plan.databases()) {
                 database.passwordFile().ifPresent(file -> add(data.resolve(file)));
             }
+        }
+    }
+
+    /**
+     * Adds a file of PostgreSQL's settings, those that it includes, and the keys that they name.
+     *
+     * @param base the server's data directory, whose files are in the base backup
+     */
+    private void addDatabaseSettings(Path file, Path base) {
+        if (files.containsKey(file) || !add(file)) {
+            return;
+        }
+        try {
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            for (MatchResult line : DATABASE_FILE.matcher(text).results().toList()) {
+                String key = line.group(1).toLowerCase(Locale.ROOT);
+                String name =
+                        line.group(3) != null ? line.group(3) : line.group(2).replace("''", "'");
+                Path from = key.startsWith("include") ? file.getParent() : base;
+                Path named = from.resolve(name.replaceFirst("^FILE:", "")).normalize();
+                if (!name.isEmpty() && !named.startsWith(base)) {
+                    addDatabaseFile(key, named, base);
+                }
+            }
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            skipped.add(file.toString());
+        }
+    }
+
+    private void addDatabaseFile(String key, Path named, Path base) throws IOException {
+        if (key.equals("include_dir") && Files.isDirectory(named)) {
+            try (DirectoryStream<Path> parts = Files.newDirectoryStream(named, "[!.]*.conf")) {
+                parts.forEach(part -> addDatabaseSettings(part, base));
+            }
+        } else if (!key.startsWith("include")) {
+            add(named);
+        } else if (!key.equals("include_if_exists") || Files.exists(named)) {
+            addDatabaseSettings(named, base);
         }
     }
 
@@ -132,11 +189,20 @@ final class HostFileCollector {
         for (String name : key.endsWith("-files") ? named.split(",") : new String[] {named}) {
             Path file = settings.resolveSibling(Lookalikes.bare(name));
             if (!name.isBlank() && add(file) && key.equals("radius.proxy-file")) {
-                SECRET_FILE
-                        .matcher(SavedText.readAll(Files.readAllBytes(file)))
-                        .results()
-                        .forEach(secret -> add(file.resolveSibling(secret.group(1))));
+                YamlDocument.parse(SavedText.readAll(Files.readAllBytes(file)))
+                        .value()
+                        .ifPresentOrElse(
+                                yaml -> addSecretFiles(file, yaml.tree()),
+                                () -> skipped.add(file + ": secret-file"));
             }
+        }
+    }
+
+    private void addSecretFiles(Path proxyFile, Object tree) {
+        if (tree instanceof Map<?, ?> map) {
+            Scalars.text(map.get("secret-file"))
+                    .ifPresent(name -> add(proxyFile.resolveSibling(name)));
+            map.values().forEach(below -> addSecretFiles(proxyFile, below));
         }
     }
 
@@ -172,9 +238,18 @@ final class HostFileCollector {
             throw new IOException(file + " is too large, or not a regular file");
         }
         bytes += size;
+        PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
+        PosixFileAttributes usual = Files.readAttributes(data, PosixFileAttributes.class);
+        // Such as a key that only the databases' account may read.
+        String owner = owner(attributes).equals(owner(usual)) ? null : owner(attributes);
         return HostFile.of(
-                (file.startsWith(data) ? data.relativize(file) : file).toString(),
-                PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
-                Files.readAllBytes(file));
+                        (file.startsWith(data) ? data.relativize(file) : file).toString(),
+                        PosixFilePermissions.toString(attributes.permissions()),
+                        Files.readAllBytes(file))
+                .ownedBy(owner);
+    }
+
+    private static String owner(PosixFileAttributes attributes) {
+        return attributes.owner().getName() + ":" + attributes.group().getName();
     }
 }

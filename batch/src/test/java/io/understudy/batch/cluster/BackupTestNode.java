@@ -148,6 +148,11 @@ final class BackupTestNode implements AutoCloseable {
         }
 
         @Override
+        public List<String> uncopiedTables() {
+            return List.of("nms.public.cache");
+        }
+
+        @Override
         public long bytes() {
             return 0;
         }

@@ -1,5 +1,6 @@
 package io.understudy.batch.cluster;
 
+import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.batch.testing.TestShare;
 import java.util.Set;
@@ -120,8 +121,9 @@ class ClusterBackupServiceTest {
         assertEquals(BackupState.NONE, beta.backups.status(Locale.ROOT).state());
         BackupRun run = alpha.backups.create(PASSPHRASE, false, "ann");
         assertEquals(BackupRunState.DONE, run.state(), run.error());
-        assertTrue(run.warnings().get(0).contains("nms/old"), run.warnings().toString());
-        assertTrue(run.warnings().get(1).contains("gone.crl on alpha"), run.warnings().toString());
+        assertTrue(run.warnings().get(0).contains("nms.public.cache"), run.warnings().toString());
+        assertTrue(run.warnings().get(1).contains("nms/old"), run.warnings().toString());
+        assertTrue(run.warnings().get(2).contains("gone.crl on alpha"), run.warnings().toString());
         awaitState(beta, BackupState.OK);
 
         List<String> logs = new ArrayList<>();
@@ -320,6 +322,45 @@ class ClusterBackupServiceTest {
             assertDirectoryRefused(alpha, store);
             share.mount();
             assertFalse(alpha.backups.archives().unreachable().contains("beta"));
+        }
+    }
+
+    @Test
+    void theFilesThatSettingsNameAreArchivedOrListed() throws Exception {
+        Files.writeString(
+                directory.resolve("proxy.yaml"),
+                "servers: { a: { secret-file: home.secret }, b: { secret-file: 'b c' } }");
+        Files.writeString(directory.resolve("b c"), "another secret");
+        Path settings = Files.createDirectories(alpha.data.resolve("databases/nms/nms/settings"));
+        Files.writeString(
+                settings.resolve("local.conf"),
+                """
+                ssl_cert_file = '%s/it''s.crt' # ssl_crl_file = 'comment'
+                include_dir 'more'
+                include_if_exists = 'optional.conf'
+                ssl_crl_file = ''
+                ssl_dh_params_file = 'in-the-base-backup.pem'
+                ssl_ca_file = '/nonexistent/ca.crt'
+                """
+                        .formatted(directory));
+        Files.writeString(
+                Files.createDirectory(settings.resolve("more")).resolve("tls.conf"),
+                "SSL_KEY_FILE='../settings/db.key'\ninclude '../local.conf'\n");
+        Files.writeString(settings.resolve("db.key"), "key");
+        Files.writeString(directory.resolve("it's.crt"), "certificate");
+
+        InputStream content = alpha.backups.download(backUp(alpha)).content();
+        try (ArchiveReader reader = new ArchiveReader(content, Passphrase.of(PASSPHRASE))) {
+            BackupManifest.Host host = reader.manifest().hosts().get(0);
+            assertEquals(
+                    List.of("home.secret", "b c", "local.conf", "it's.crt", "tls.conf", "db.key"),
+                    host.files().stream()
+                            .skip(3)
+                            .map(file -> Path.of(file.path()).getFileName().toString())
+                            .toList());
+            assertEquals(
+                    Set.of("/nonexistent/ca.crt", directory + "/gone.crl"),
+                    Set.copyOf(host.skipped()));
         }
     }
 

@@ -1,5 +1,9 @@
 package io.understudy.cluster.backup;
 
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Set;
 import io.understudy.cluster.register.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,12 +19,18 @@ import java.util.Base64;
  * @param path absolute, or relative to the data directory
  * @param permissions such as {@code rw-------}
  * @param base64 the content
+ * @param owner with its group, as {@code USER:GROUP}; null for whoever restores it
  */
-public record HostFile(String path, String permissions, String base64) {
+public record HostFile(String path, String permissions, String base64, String owner) {
 
     /** Creates one from its content. */
     public static HostFile of(String path, String permissions, byte[] content) {
-        return new HostFile(path, permissions, Base64.getEncoder().encodeToString(content));
+        return new HostFile(path, permissions, Base64.getEncoder().encodeToString(content), null);
+    }
+
+    /** Returns the same with this owner. */
+    public HostFile ownedBy(String userAndGroup) {
+        return new HostFile(path, permissions, base64, userAndGroup);
     }
 
     byte[] content() {
@@ -29,7 +39,7 @@ public record HostFile(String path, String permissions, String base64) {
 
     void validate() throws BackupException {
         EntryReader.requireRelative(path.startsWith("/") ? path.substring(1) : path);
-        if (!permissions.matches("([r-][w-][x-]){3}")) {
+        if (!permissions.matches("([r-][w-][x-]){3}") || (owner != null && !owner.contains(":"))) {
             throw BackupException.damaged();
         }
     }
@@ -37,7 +47,7 @@ public record HostFile(String path, String permissions, String base64) {
     /** Writes it durably. A different file in its place is kept as NAME.before-restore. */
     public void install(Path data) throws IOException {
         validate();
-        Path file = data.resolve(path);
+        Path file = data.resolve(path).toAbsolutePath();
         byte[] content = content();
         if (Files.exists(file)) {
             if (Files.size(file) == content.length
@@ -49,9 +59,43 @@ public record HostFile(String path, String permissions, String base64) {
                     file.resolveSibling(file.getFileName() + ".before-restore"),
                     StandardCopyOption.REPLACE_EXISTING);
         }
-        DurableFile.makeDirectories(file.getParent());
+        makeDirectories(file.getParent());
         DurableFile.replace(file, content);
+        if (owner != null) {
+            handOver(file);
+        }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
+    }
+
+    /** Whatever the umask is, the file's owner must be able to reach it. */
+    private void makeDirectories(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            makeDirectories(directory.getParent());
+            DurableFile.makeDirectories(directory);
+            if (owner != null) {
+                Set<PosixFilePermission> open = Files.getPosixFilePermissions(directory);
+                open.addAll(PosixFilePermissions.fromString("-----x--x"));
+                Files.setPosixFilePermissions(directory, open);
+            }
+        }
+    }
+
+    private void handOver(Path file) {
+        UserPrincipalLookupService names = file.getFileSystem().getUserPrincipalLookupService();
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        String[] parts = owner.split(":", 2);
+        try {
+            view.setOwner(names.lookupPrincipalByName(parts[0]));
+            view.setGroup(names.lookupPrincipalByGroupName(parts[1]));
+        } catch (IOException e) {
+            System.getLogger(HostFile.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "{0} belonged to {1}, which cannot be set here; make it readable for its service",
+                            file,
+                            owner);
+        }
     }
 
     @Override

@@ -102,7 +102,8 @@ public final class RestorePlan {
             String changed = replacements.apply(text);
             content = changed.equals(text) ? content : changed.getBytes(StandardCharsets.UTF_8);
         }
-        return HostFile.of(replacements.apply(file.path()), file.permissions(), content);
+        return HostFile.of(replacements.apply(file.path()), file.permissions(), content)
+                .ownedBy(file.owner());
     }
 
     private static Document changed(Document old, Replacements replacements) {

@@ -1,5 +1,6 @@
 package io.understudy.core.explain;
 
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView.Sentence;
@@ -52,6 +53,7 @@ record WhatFailed(Optional<String> service, String node, String text) {
         return Stream.of(
                         services(o, true),
                         o.instance().databases().stream()
+                                .filter(d -> !UncopiedTables.isNotice(d.problem()))
                                 .map(d -> new WhatFailed(Optional.empty(), d.node(), d.problem())),
                         o.words().stream()
                                 .map(w -> new WhatFailed(Optional.empty(), w.node(), w.trouble())),

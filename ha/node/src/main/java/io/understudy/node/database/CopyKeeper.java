@@ -1,5 +1,6 @@
 package io.understudy.node.database;
 
+import java.util.List;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,6 +25,11 @@ public interface CopyKeeper {
      * @throws DatabaseException if this is no running primary, or nobody reads to the end
      */
     void copy(OutputStream out) throws DatabaseException, InterruptedException;
+
+    /** Returns the tables of this running primary whose rows a copy lacks. */
+    default List<String> uncopiedTables() throws DatabaseException {
+        return List.of();
+    }
 
     /**
      * Unpacks a copy, brings it to the moment at which it ended and reads every row of it. Leaves

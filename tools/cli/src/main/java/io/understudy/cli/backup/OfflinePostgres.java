@@ -1,5 +1,9 @@
 package io.understudy.cli.backup;
 
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.HexFormat;
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.cli.Console;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cluster.backup.BackupException;
@@ -41,6 +45,13 @@ final class OfflinePostgres implements AutoCloseable {
             "DO $$ DECLARE t regclass; BEGIN FOR t IN SELECT oid FROM pg_class"
                     + " WHERE relkind IN ('r', 'm', 't') AND relpersistence = 'p' LOOP"
                     + " EXECUTE format('SELECT count(*) FROM ONLY %s', t); END LOOP; END $$";
+
+    /** In hexadecimal, so that no name is taken for a message of the server. */
+    private static final String LIST_UNLOGGED =
+            "SELECT encode(convert_to(oid::regclass::text, 'UTF8'), 'hex') AS unlogged"
+                    + " FROM pg_class WHERE relkind = 'r' AND relpersistence = 'u' ORDER BY relname";
+
+    private static final Pattern UNLOGGED = Pattern.compile("unlogged = \"(\\p{XDigit}+)\"");
 
     private final Console console;
     private final Optional<Path> own;
@@ -90,6 +101,7 @@ final class OfflinePostgres implements AutoCloseable {
 
     /**
      * Replays the log of an unpacked backup, reads all its tables, and runs further statements.
+     * Names the tables that the backup has left empty.
      *
      * @param top the directory down from which PostgreSQL's account is let through
      */
@@ -99,7 +111,14 @@ final class OfflinePostgres implements AutoCloseable {
         List<String> command = postgres("--single", "-D", directory.toString());
         command.addAll(settings("fsync=off", "log_min_error_statement=panic", PREPARED));
         command.add(database.name());
-        String input = READ_ALL + "\n" + String.join("\n", statements) + "\n";
+        String input =
+                "SET search_path = pg_catalog\n"
+                        + READ_ALL
+                        + "\n"
+                        + LIST_UNLOGGED
+                        + "\n"
+                        + String.join("\n", statements)
+                        + "\n";
         CommandResult result =
                 run(launch(command, Account.unprivileged(), directory), input, RECOVERY_LIMIT);
         // Single-user mode goes on after an error, and exits with 0.
@@ -110,6 +129,15 @@ final class OfflinePostgres implements AutoCloseable {
                         .findFirst();
         if (error.isPresent() || !result.succeeded()) {
             throw unusable(database, error.orElse(result.lastLine()));
+        }
+        List<String> unlogged =
+                UNLOGGED.matcher(result.output())
+                        .results()
+                        .map(found -> HexFormat.of().parseHex(found.group(1)))
+                        .map(name -> new String(name, StandardCharsets.UTF_8))
+                        .toList();
+        if (!unlogged.isEmpty()) {
+            console.say("archive.unlogged", database, UncopiedTables.list(unlogged));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.understudy.cli.backup;
 
+import io.understudy.cluster.register.DurableFile;
+import java.util.stream.Stream;
+import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.DataDirectory;
@@ -80,6 +83,7 @@ final class RestoreClusterCommand implements Callable<Integer> {
         BackupManifest.Host host = checks.chooseNode(Optional.ofNullable(node));
         NodeRestore.Target target = target(host);
         NodeConfiguration self = NodeFile.read(host.properties()).orThrow();
+        boolean demo = self.clusterName().equals("demo") && !target.nodeFile().endsWith(NODE_FILE);
         if (!awaitsMembers(target, plan.manifest())) {
             try (OfflinePostgres postgres = postgres(self, target.data())) {
                 NodeRestore restore = nodeRestore(target, postgres);
@@ -87,23 +91,49 @@ final class RestoreClusterCommand implements Callable<Integer> {
                 checks.requireOldNodesDown();
                 checks.requireDirectAddress(host);
                 ClusterBackupCommands.describe(console, plan.manifest());
+                if (!demo || Files.exists(target.nodeFile().resolveSibling("share"))) {
+                    // The demo creates its share when it starts.
+                    RestoredHost.prepareArbiter(console, self);
+                }
+                List<Path> created = missing(target.data());
                 DataDirectory locked = DataDirectory.open(target.data(), self.name(), console);
                 try (locked) {
                     // The node writes them again; a failed restore must not leave its name here.
                     Files.delete(target.data().resolve("node-name"));
                     Files.delete(locked.tokenFile());
-                    RestoredHost.prepareArbiter(console, self);
                     restore.restore(reader, plan, host, Clock.systemDefaultZone());
                     postgres.sync(target.data());
+                } catch (IOException | RuntimeException e) {
+                    removeUnused(target.data(), created, e);
+                    throw e;
                 }
             }
         }
         console.say("archive.restored", host.name(), target.nodeFile(), target.data());
         checks.printAdvice();
-        if (self.clusterName().equals("demo") && !target.nodeFile().endsWith(NODE_FILE)) {
-            console.say("archive.demo", target.nodeFile().getParent());
+        if (demo) {
+            console.say("archive.demo", ShellWord.of(target.nodeFile().getParent()));
         } else {
             new RestoredHost(console, target.nodeFile()).startAndInvite(!noStart, !noWait);
+        }
+    }
+
+    /** Returns the directory and those above it that do not exist, the lowest first. */
+    private static List<Path> missing(Path directory) {
+        return Stream.iterate(directory, Files::notExists, Path::getParent).toList();
+    }
+
+    /** Removes the directories of a failed restore, unless repeating it needs their record. */
+    private static void removeUnused(Path data, List<Path> created, Exception failure) {
+        try {
+            if (!created.isEmpty() && RestoreRecord.read(data).isEmpty()) {
+                DurableFile.removeTree(data);
+                for (Path directory : created) {
+                    Files.deleteIfExists(directory);
+                }
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.cli.backup;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.database.DatabaseLogin;
 import picocli.CommandLine.Command;
@@ -27,7 +28,7 @@ final class RestoreDatabaseCommand extends DatabaseCommand {
                 "archive.serving",
                 "PGPASSWORD=$(cat %s) psql -h %s -p %s -U %s %s"
                         .formatted(
-                                server.passwordFile(),
+                                ShellWord.of(server.passwordFile()),
                                 login.host(),
                                 login.port(),
                                 login.user(),

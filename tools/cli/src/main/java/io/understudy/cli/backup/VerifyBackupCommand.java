@@ -27,10 +27,11 @@ final class VerifyBackupCommand implements Callable<Integer> {
             reader.verify();
             RestorePlan.check(reader.manifest());
             ClusterBackupCommands.describe(console, reader.manifest());
+            boolean complete = reader.manifest().warnings().isEmpty();
+            console.say(complete ? "archive.verified" : "archive.verified-partial", archive.file());
         } catch (IOException e) {
             throw archive.failure(console, e);
         }
-        console.say("archive.verified", archive.file());
         return ExitCode.DONE;
     }
 }

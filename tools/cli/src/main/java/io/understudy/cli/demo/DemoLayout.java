@@ -179,7 +179,7 @@ record DemoLayout(Path directory, String network, int portBase, boolean twoServe
         if (!Files.exists(secret)) {
             Secret.create(secret);
         }
-        if (twoServers && !Files.exists(nodeFile(NODES.get(0)))) {
+        if (twoServers && !(Files.exists(nodeFile(NODES.get(0))) && Files.exists(share()))) {
             new Share(Files.createDirectories(share()), INSTANCE, NODES.get(0)).prepareNew();
         }
         for (String member : members()) {

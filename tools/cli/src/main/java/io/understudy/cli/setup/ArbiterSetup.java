@@ -1,5 +1,6 @@
 package io.understudy.cli.setup;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -30,13 +31,18 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
 
     /** On the first host: marks the share, if there is one, and tests the arbiter. */
     void prepare() {
+        prepare("setup.arbiter");
+    }
+
+    /** Like {@link #prepare()}, failing with the text of {@code failureKey}. */
+    void prepare(String failureKey) {
         try {
             if (uses(Arbiter.SHARE)) {
                 share().prepareNew();
             }
             test();
         } catch (PhrasedException e) {
-            throw failure("setup.arbiter", e);
+            throw failure(failureKey, e);
         }
     }
 
@@ -52,7 +58,7 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
     /** The drill powers the other host off, so the operator chooses when to run it. */
     void showDrill(Path nodeFile) {
         if (uses(Arbiter.FENCE)) {
-            console.say("setup.drill", nodeFile);
+            console.say("setup.drill", ShellWord.of(nodeFile));
         }
     }
 
@@ -62,7 +68,7 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
         }
     }
 
-    private boolean uses(Arbiter kind) {
+    boolean uses(Arbiter kind) {
         return node.arbiter().filter(settings -> settings.kind() == kind).isPresent();
     }
 

@@ -1,5 +1,7 @@
 package io.understudy.cli.setup;
 
+import io.understudy.core.casting.Arbiter;
+import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.NodeSetup;
@@ -20,7 +22,11 @@ public record RestoredHost(Console console, Path nodeFile) {
 
     /** Marks the share of a pair without a witness, and tests the arbiter. */
     public static void prepareArbiter(Console console, NodeConfiguration self) {
-        new ArbiterSetup(console, self).prepare();
+        ArbiterSetup arbiter = new ArbiterSetup(console, self);
+        // A fence agent cannot be tested yet: its options are still in the archive.
+        if (!arbiter.uses(Arbiter.FENCE)) {
+            arbiter.prepare(arbiter.uses(Arbiter.SHARE) ? "archive.share" : "archive.arbiter");
+        }
     }
 
     /** Has systemd start the node, or shows the command; returns whether it was started. */
@@ -34,8 +40,9 @@ public record RestoredHost(Console console, Path nodeFile) {
             throws IOException, InterruptedException {
         boolean started = start(start);
         NodeSetup setup = NodeSetup.read(nodeFile, null, console);
+        new ArbiterSetup(console, setup.node()).showDrill(nodeFile);
         if (!wait) {
-            console.say("archive.invite", setup.file());
+            console.say("archive.invite", ShellWord.of(setup.file()));
             return;
         }
         List<OpenSeat> seats =

@@ -1,5 +1,10 @@
 package io.understudy.cli.backup;
 
+import io.understudy.cluster.backup.ArchiveReader;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.HashMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,10 +52,14 @@ class RestoreClusterCommandTest {
     private int port;
 
     @BeforeEach
-    void writeArchive() throws IOException {
+    void start() throws IOException {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.85.7.1"))) {
             port = free.getLocalPort() - 4;
         }
+        writeArchive(List.of(host("alpha", 1), host("beta", 2)));
+    }
+
+    private void writeArchive(List<BackupManifest.Host> hosts) throws IOException {
         BackupManifest manifest =
                 new BackupManifest(
                         "archive-1",
@@ -58,7 +67,7 @@ class RestoreClusterCommandTest {
                         ProductVersion.current(),
                         PostgresRelease.MAJOR,
                         Secret.fresh(),
-                        List.of(host("alpha", 1), host("beta", 2)),
+                        hosts,
                         Map.of(),
                         Map.of(),
                         List.of(),
@@ -183,5 +192,76 @@ class RestoreClusterCommandTest {
         Files.writeString(directory.resolve("passphrase"), "another passphrase");
         assertEquals(1, run(terminal, "verify"));
         assertTrue(terminal.err().contains("The passphrase is wrong."), terminal.err());
+    }
+
+    private void writePairWithShare(String cluster, String nodeFile) throws IOException {
+        BackupManifest.Host alpha = host("alpha", 1);
+        Map<String, String> properties = new HashMap<>(alpha.properties());
+        properties.put("cluster.name", cluster);
+        properties.put("cluster.members", "alpha@127.85.7.1,beta@127.85.7.2");
+        properties.put("cluster.casting-vote", "share");
+        properties.put("cluster.share", directory + "/alpha/share");
+        String file = directory + "/alpha/" + nodeFile;
+        writeArchive(
+                List.of(
+                        new BackupManifest.Host(
+                                properties,
+                                file,
+                                alpha.secretFile(),
+                                alpha.data(),
+                                List.of(),
+                                List.of())));
+    }
+
+    @Test
+    void aMissingShareIsRefusedWithAdviceThatWorks() throws IOException {
+        writePairWithShare("campus", "node.properties");
+        assertEquals(1, run(terminal, "restore", "--no-start", "--no-wait"));
+        assertTrue(terminal.err().contains("--set cluster.share=DIR"), terminal.err());
+        assertFalse(Files.exists(directory.resolve("alpha")));
+
+        String share = "cluster.share=" + Files.createDirectory(directory.resolve("other"));
+        String home = directory + "/new (1)";
+        assertEquals(
+                0,
+                run(
+                        terminal,
+                        "restore",
+                        "--no-start",
+                        "--no-wait",
+                        "--set",
+                        share,
+                        "--directory",
+                        home),
+                terminal.err());
+        assertTrue(
+                terminal.out().contains("invite --config '" + home + "/node.properties'"),
+                terminal.out());
+    }
+
+    @Test
+    void aDemoIsRestoredWithoutItsShare() throws IOException {
+        writePairWithShare("demo", "alpha.properties");
+        assertEquals(0, run(terminal, "restore"), terminal.err());
+    }
+
+    @Test
+    void aTruncatedArchiveLeavesNoDirectory() throws IOException {
+        byte[] noise = new byte[400_000];
+        new Random(1).nextBytes(noise);
+        Passphrase passphrase = Passphrase.of("correct horse battery");
+        Path archive = directory.resolve("archive");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (ArchiveReader reader = new ArchiveReader(Files.newInputStream(archive), passphrase)) {
+            ArchiveWriter.write(
+                    out,
+                    ArchiveKey.create(passphrase, 10),
+                    reader.manifest(),
+                    writer -> writer.add("events/1.jsonl", entry -> entry.write(noise)));
+        }
+        Files.write(archive, Arrays.copyOf(out.toByteArray(), 300_000));
+        assertEquals(1, run(terminal, "restore", "--no-start", "--no-wait"));
+        assertTrue(terminal.out().contains("Backup of the cluster"), terminal.out());
+        assertFalse(Files.exists(directory.resolve("alpha")));
     }
 }

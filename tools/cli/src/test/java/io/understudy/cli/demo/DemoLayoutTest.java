@@ -109,4 +109,12 @@ class DemoLayoutTest {
         assertTrue(groups.isGood(), groups.problems().toString());
         return groups.orThrow().get(0).instances().get(0);
     }
+
+    @Test
+    void aRestoredPairGetsItsShareAgain() throws IOException {
+        DemoLayout pair = new DemoLayout(directory, "127.84.3", 22000, true);
+        Files.createFile(pair.nodeFile("alpha"));
+        pair.write(distribution, List.of(), false, false, false);
+        assertEquals("demo\n", Files.readString(directory.resolve("share/understudy-cluster")));
+    }
 }
