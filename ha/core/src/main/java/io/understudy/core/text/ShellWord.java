@@ -12,6 +12,11 @@ public final class ShellWord {
     /** Returns the value as one word of a command, in single quotes unless it needs none. */
     public static String of(Object value) {
         String text = value.toString();
-        return SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+        return SAFE.matcher(text).matches() ? text : quoted(text);
+    }
+
+    /** Returns the value as one word of a command, always in single quotes. */
+    public static String quoted(Object value) {
+        return "'" + value.toString().replace("'", "'\\''") + "'";
     }
 }

@@ -68,7 +68,7 @@ final class Demo {
         Path file = Endpoints.of(console.environment()).ofDemo().file();
         return KnownNodes.read(console).preferred().equals(List.of(entries()))
                 ? Optional.empty()
-                : Optional.of("export UNDERSTUDY_ENDPOINTS=" + ShellWord.of(file));
+                : Optional.of("export UNDERSTUDY_ENDPOINTS=" + ShellWord.quoted(file));
     }
 
     NodeClient client() {
