@@ -38,6 +38,22 @@ class AdoptedDataIT {
             understudy apply -f campus.yaml
             """;
 
+    private static final String GROUP_WITHOUT_SERVICES =
+            """
+            cat > campus.yaml <<END
+            group: campus
+            nodes: [alpha, beta]
+            failover: manual
+            instances:
+              - name: site
+                addresses: ["10.77.0.100/24"]
+                databases:
+                  - { name: postgresql, engine: postgresql, adopt: $(ls -d /var/lib/postgresql/*/main) }
+                files: [{ path: /srv/site }]
+            END
+            understudy apply -f campus.yaml
+            """;
+
     private static final String UPLOADS =
             """
             mkdir /srv/site
@@ -88,7 +104,37 @@ class AdoptedDataIT {
         }
     }
 
+    /** With manual failover the server is restarted in place. */
+    @Test
+    void anInstanceWithoutServicesIsRestartedWithItsAddressAndFiles() throws Exception {
+        BareHosts.obstacle().ifPresent(Assumptions::abort);
+        try (GuidePair pair = GuidePair.on(BareHosts.makeTwoServers())) {
+            hosts = pair.hosts();
+            install(pair);
+            DebianDatabases.startPostgresql(hosts);
+            hosts.type(ALPHA, GROUP_WITHOUT_SERVICES);
+            pair.awaitReady("site");
+            try (WriteLoad load = new WriteLoad(hosts, DebianDatabases::connectToPostgresql)) {
+                hosts.type(ALPHA, "kill -9 $(head -n 1 /var/lib/postgresql/*/main/postmaster.pid)");
+                pair.awaitOutput(ALPHA, "understudy events", "has recovered");
+                load.assertNothingLost();
+
+                assertEquals(ALPHA, pair.awaitRedundancy());
+                hosts.type(ALPHA, "echo later > /srv/site/later.dat; understudy files sync site");
+                assertHasFiles(BETA, files(ALPHA));
+            }
+        }
+    }
+
     private void adopt(GuidePair pair) throws IOException, InterruptedException {
+        install(pair);
+        DebianDatabases.startPostgresql(hosts);
+        DebianDatabases.startMariaDb(hosts);
+        hosts.type(ALPHA, GROUP);
+        pair.awaitReady("site");
+    }
+
+    private void install(GuidePair pair) throws IOException, InterruptedException {
         for (String node : Layout.NODES) {
             hosts.download(node, BuiltPackages.debs());
             hosts.type(node, "apt install -y /tmp/understudy_*.deb\n" + UPLOADS);
@@ -96,10 +142,6 @@ class AdoptedDataIT {
         pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
         pair.typeSetup(BETA, "understudy join CODE");
         pair.awaitSetup();
-        DebianDatabases.startPostgresql(hosts);
-        DebianDatabases.startMariaDb(hosts);
-        hosts.type(ALPHA, GROUP);
-        pair.awaitReady("site");
     }
 
     /** The standby logs the statement, so it has to be rebuilt before it can take over. */

@@ -55,6 +55,7 @@ final class Activation {
             begun(t);
             t.add(new Effect.Nudge());
             Reason otherwise = Reason.START_OF_CRITICAL_SERVICES_FAILED;
+            t.s.startNeeded = outcome == StepOutcome.FAILED;
             boolean users = outcome == StepOutcome.USERS_NOT_TAKEN;
             t.s.degraded = Optional.of(users ? Deactivation.whyNotTaken(t, otherwise) : otherwise);
             t.s.mendDue = t.now.plus(t.timers().failedRetry());

@@ -84,7 +84,8 @@ final class Active {
     }
 
     private static boolean wellAgain(Turn t) {
-        return !t.s.present().isEmpty()
+        return !(t.s.startNeeded && t.rules.restoresAllAfterKill())
+                && !t.s.present().isEmpty()
                 && t.s.present().stream()
                         .filter(f -> f.critical())
                         .allMatch(f -> f.condition() == ServiceCondition.RUNNING || f.byHand());
@@ -204,9 +205,13 @@ final class Active {
             ReplicationKeeping.stepEnded(t, step, outcome);
             return;
         }
+        if (step == Step.SERVICES_START) {
+            t.s.startNeeded = outcome == StepOutcome.FAILED;
+        }
         if (step == Step.LAST_COPY_CHECK) {
             PlannedMove.checked(t, outcome, problem);
         } else if (step == Step.KILL) {
+            t.s.startNeeded = true;
             if (outcome == StepOutcome.DONE) {
                 t.execute(Step.DATABASE_PRIMARY);
             } else {

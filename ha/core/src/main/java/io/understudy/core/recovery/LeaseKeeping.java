@@ -187,6 +187,7 @@ final class LeaseKeeping {
         t.s.stage = Stage.RECORD;
         t.s.replication = Replication.ALONE;
         t.s.degraded = Optional.empty();
+        t.s.startNeeded = false;
         t.s.standbyGoneSince = Optional.empty();
         t.s.homeReadySince = Optional.empty();
         t.s.ledgerKnown = false;

@@ -110,6 +110,11 @@ class Rules {
         return true;
     }
 
+    /** Healthy-looking services do not end a recovery that has not restored the addresses yet. */
+    boolean restoresAllAfterKill() {
+        return true;
+    }
+
     /** A tenure that begins with an accepted loss says so in the ledger. */
     boolean recordsAcceptedLoss() {
         return true;

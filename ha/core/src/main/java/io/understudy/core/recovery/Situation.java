@@ -118,6 +118,10 @@ public final class Situation implements Cloneable {
     Optional<Request> request = Optional.empty();
     Optional<Moment> failedHere = Optional.empty();
     Optional<Reason> degraded = Optional.empty();
+
+    /** Addresses and services were killed or never brought up; only a start of services helps. */
+    boolean startNeeded;
+
     Moment mendDue;
     Moment replicateDue;
     Optional<Event.HoldTime> hold = Optional.empty();

@@ -11,7 +11,10 @@ public enum Step {
     DATABASE_PRIMARY(true),
     /** The same for an instance that never ran anywhere: create empty databases. */
     DATABASE_CREATE(true),
-    /** Start the services in order; done when all critical ones answer their probes. */
+    /**
+     * Take the addresses and start the services in order; done when all critical ones answer their
+     * probes. {@link StepOutcome#FAILED} means that it did not get as far as the services.
+     */
     SERVICES_START(true),
     /** Stop the services in reverse order, within the stop limit, then kill. */
     SERVICES_STOP(false),

@@ -64,6 +64,10 @@ final class Bench {
     Ledger.Written written = Ledger.Written.STORED;
     ServiceCondition dataVolume = ServiceCondition.RUNNING;
     ServiceCondition service = ServiceCondition.STOPPED;
+
+    /** False: the instance has addresses and a database only. */
+    boolean watchesService = true;
+
     final Set<Step> failing = EnumSet.noneOf(Step.class);
     StepOutcome failure = StepOutcome.FAILED;
 
@@ -159,7 +163,7 @@ final class Bench {
                         List.of(
                                 new ServiceFacts(
                                         "web",
-                                        true,
+                                        watchesService,
                                         service,
                                         0,
                                         Optional.empty(),

@@ -1,5 +1,8 @@
 package io.understudy.core.recovery;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.understudy.core.service.ServiceCondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +41,36 @@ class DatabaseDownTest {
             b.post(new Event.Wake(false));
         }
         assertFalse(b.did(Step.KILL));
+    }
+
+    @Test
+    void a_database_restarted_in_place_gets_its_addresses_back_without_a_critical_service() {
+        Bench b = alone();
+        b.watchesService = false;
+        b.databaseRuns = false;
+
+        b.advance(Duration.ofSeconds(2));
+
+        assertTrue(b.did(Step.SERVICES_START));
+        assertEquals(1, b.told(EventCode.RECOVER));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DATABASE_PRIMARY", "SERVICES_START"})
+    void a_recovery_with_a_failed_step_is_repeated_and_not_reported_as_done(Step step) {
+        Bench b = alone();
+        b.watchesService = false;
+        b.databaseRuns = false;
+        b.failing.add(step);
+
+        b.advance(Duration.ofSeconds(5));
+        assertEquals(0, b.told(EventCode.RECOVER));
+        assertTrue(b.situation.failed());
+
+        b.failing.clear();
+        b.advance(Timers.FAST.failedRetry());
+        assertEquals(ServiceCondition.RUNNING, b.service);
+        assertEquals(1, b.told(EventCode.RECOVER));
     }
 
     @Test

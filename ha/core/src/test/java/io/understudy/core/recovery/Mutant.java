@@ -179,6 +179,15 @@ public enum Mutant {
                             return false;
                         }
                     }),
+    /** Calls an instance recovered whose addresses have not come back. */
+    RECOVERS_WITHOUT_ADDRESSES(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean restoresAllAfterKill() {
+                            return false;
+                        }
+                    }),
     /** Does not record that a tenure began with an accepted loss. */
     FORGETS_AN_ACCEPTED_LOSS(
             () ->

@@ -1,5 +1,6 @@
 package io.understudy.core.simulation;
 
+import io.understudy.core.recovery.EventCode;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.Ledger;
@@ -137,6 +138,16 @@ final class Checks {
         }
     }
 
+    /** I11: an instance that is reported as recovered has its addresses. */
+    private static void recovered(SimNode node, Decision decision) {
+        boolean told =
+                decision.effects().stream()
+                        .anyMatch(e -> e instanceof Effect.Tell t && t.code() == EventCode.RECOVER);
+        if (told && node.sim.bare && !node.servicesUp) {
+            throw new Violation(node.name + " has recovered without its addresses");
+        }
+    }
+
     /** I8: the parts of a move follow one another and add up to the whole. */
     void moved(Move move) {
         long sum = move.course().stream().mapToLong(p -> move.took(p).orElseThrow()).sum();
@@ -248,6 +259,7 @@ final class Checks {
         badVolume(node, before, decision);
         goingOn(node, before, decision);
         silentDatabase(node, before, event, decision);
+        recovered(node, decision);
         Situation after = decision.situation();
         boolean known = before.onHold() && after.onHold();
         if (!known || before.asked() || before.stopping()) {

@@ -418,7 +418,12 @@ final class SimNode extends SimHost {
             seenSilent = diskHangs() && copy.role == DatabaseRole.PRIMARY;
             post(new Event.Databases(sim.data.present() ? List.of(facts()) : List.of()));
             volumeSeenBad = volumeBad || diskHungFor(VOLUME_NANOS);
-            post(new Event.Services(List.of(service(), volume(), dataVolume())));
+            serviceBroken &= !sim.bare;
+            post(
+                    new Event.Services(
+                            sim.bare
+                                    ? List.of(volume(), dataVolume())
+                                    : List.of(service(), volume(), dataVolume())));
         }
         world.after(Duration.ofMillis(200), () -> observe(born));
     }

@@ -70,6 +70,9 @@ public final class Simulation {
     /** The instance has cold databases too, so planned moves make a last copy. */
     final boolean lastCopy;
 
+    /** No service is watched, so no observation shows whether the addresses are up. */
+    final boolean bare;
+
     final Set<String> openRequests = new HashSet<>();
     final Set<String> moves = new HashSet<>();
     long holdUntil;
@@ -103,6 +106,7 @@ public final class Simulation {
         this.lies = policy.nextInt(4) == 0;
         this.data = continues && policy.nextInt(3) == 0 ? Settings.Data.NONE : usual;
         this.lastCopy = new SplittableRandom(seed ^ 0xc01d).nextInt(4) == 0;
+        this.bare = data.present() && !guarded && new SplittableRandom(seed ^ 0xba2e).nextBoolean();
         this.alpha = new SimNode(this, "alpha", recovery("alpha", timers));
         this.beta = new SimNode(this, "beta", recovery("beta", timers));
         this.witness = new SimHost(world, "witness");

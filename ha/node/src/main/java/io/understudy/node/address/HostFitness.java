@@ -47,8 +47,12 @@ public final class HostFitness {
     /** Returns the fact that keeps the instance from here; none where nothing is in the way. */
     static List<ServiceFacts> facts(
             InstanceConfiguration instance, GuardLink guard, NodeName self) {
-        return problem(instance, guard, self)
-                .map(
+        return facts(problem(instance, guard, self));
+    }
+
+    /** Returns a problem with the addresses as a failed critical check. */
+    static List<ServiceFacts> facts(Optional<String> problem) {
+        return problem.map(
                         why ->
                                 List.of(
                                         new ServiceFacts(

@@ -1,5 +1,7 @@
 package io.understudy.node.address;
 
+import io.understudy.core.text.Phrase;
+import java.util.OptionalLong;
 import io.understudy.core.address.Arrival;
 import io.understudy.core.address.Confirmation;
 import io.understudy.core.address.Rivalry;
@@ -46,6 +48,9 @@ public final class VirtualAddresses {
     /** For coming, and for going. */
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
+    /** The guard restores a deleted address within a second; after this long it has failed to. */
+    static final Duration MISSING_LIMIT = Duration.ofSeconds(5);
+
     private final InstanceName instance;
     private final NodeName self;
     private final GuardLink guard;
@@ -54,6 +59,7 @@ public final class VirtualAddresses {
     private final Runnable came;
     private final Supplier<InstanceConfiguration> configured;
     private boolean taken;
+    private OptionalLong missingSince = OptionalLong.empty();
     private final Map<VirtualAddress, Arrival> here = new ConcurrentHashMap<>();
 
     /** Where they are, or are to come: an interface is chosen when they are about to. */
@@ -126,9 +132,24 @@ public final class VirtualAddresses {
                 last.map(Confirmation::why).filter(why -> !why.isEmpty()).orElse(null));
     }
 
-    /** Returns what keeps the addresses from this host: nothing, or one failed fact. */
+    /** Returns what keeps the addresses from this host: nothing, or one failed fact. Any thread. */
     public List<ServiceFacts> facts() {
-        return HostFitness.facts(configured.get(), guard, self);
+        List<ServiceFacts> unfit = HostFitness.facts(configured.get(), guard, self);
+        return unfit.isEmpty() ? HostFitness.facts(lost()) : unfit;
+    }
+
+    /** Returns a problem if addresses that were taken have been missing for too long. */
+    synchronized Optional<String> lost() {
+        List<VirtualAddress> missing = here.keySet().stream().filter(a -> !isHere(a)).toList();
+        if (missing.isEmpty()) {
+            missingSince = OptionalLong.empty();
+            return Optional.empty();
+        }
+        long now = nanos.getAsLong();
+        missingSince = OptionalLong.of(missingSince.orElse(now));
+        return now - missingSince.getAsLong() < MISSING_LIMIT.toNanos()
+                ? Optional.empty()
+                : Optional.of(Phrase.of("heard.address-lost", list(missing)).toString());
     }
 
     /** Has these ports open to other hosts only while the lease holds, whoever serves. */

@@ -243,14 +243,10 @@ public final class InstanceParts implements AutoCloseable {
 
     /** Carries out a step; returns what came of it, with the reason where it did not succeed. */
     public Event.StepEnded carryOut(Effect.Execute step) throws Exception {
-        if (step.step() == Step.DATABASE_PRIMARY || step.step() == Step.DATABASE_CREATE) {
-            try {
-                files.prepareTakeover(step.step() == Step.DATABASE_CREATE);
-            } catch (IOException e) {
-                // Nothing was written here, so the other node's data is still good.
-                return new Event.StepEnded(
-                        step.ticket(), StepOutcome.FAILED, Optional.of(StepProblem.of(e)));
-            }
+        try {
+            prepare(step);
+        } catch (IOException | AddressException e) {
+            return failed(step, e);
         }
         StepOutcome outcome;
         try {
@@ -270,6 +266,21 @@ public final class InstanceParts implements AutoCloseable {
                         ? Optional.empty()
                         : Optional.of(StepProblem.of(step, outcome, services(), settings.timers()));
         return new Event.StepEnded(step.ticket(), outcome, why);
+    }
+
+    /** Does the part of a step that starts no database and no service, and so accepts no write. */
+    private void prepare(Effect.Execute step)
+            throws IOException, AddressException, InterruptedException {
+        if (step.step() == Step.DATABASE_PRIMARY || step.step() == Step.DATABASE_CREATE) {
+            files.prepareTakeover(step.step() == Step.DATABASE_CREATE);
+        } else if (step.step() == Step.SERVICES_START) {
+            prepareServices(step.epoch());
+        }
+    }
+
+    private static Event.StepEnded failed(Effect.Execute step, Exception cause) {
+        return new Event.StepEnded(
+                step.ticket(), StepOutcome.FAILED, Optional.of(StepProblem.of(cause)));
     }
 
     private StepOutcome outcome(Effect.Execute step) throws Exception {
@@ -370,8 +381,8 @@ public final class InstanceParts implements AutoCloseable {
         onBoth.handsOff(hold);
     }
 
-    private StepOutcome startServices(Epoch epoch)
-            throws InterruptedException, ExecutionException, IOException, AddressException {
+    private void prepareServices(Epoch epoch)
+            throws InterruptedException, IOException, AddressException {
         for (ServiceFacts volume : volumes.facts()) {
             if (volume.critical() && volume.condition() == ServiceCondition.FAILED) {
                 throw new IOException(volume.problem().orElse(volume.name() + " has failed"));
@@ -384,6 +395,9 @@ public final class InstanceParts implements AutoCloseable {
         hooks.run(instance(), Hook.Moment.BEFORE_START, epoch);
         // Before the services, which may listen at them.
         addresses.take();
+    }
+
+    private StepOutcome startServices(Epoch epoch) throws InterruptedException, ExecutionException {
         StepOutcome outcome = await(services.startAll(epoch), settings.timers().startLimit());
         engines.values().forEach(DatabaseEngine::settle);
         if (outcome == StepOutcome.DONE) {

@@ -1,5 +1,7 @@
 package io.understudy.node.address;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.config.address.VirtualAddress;
@@ -29,6 +31,7 @@ class VirtualAddressesTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     @TempDir Path directory;
+    private long skipped;
     private FakeGuard guard;
     private GuardLink link;
     private VirtualAddresses addresses;
@@ -45,7 +48,7 @@ class VirtualAddressesTest {
                         InstanceName.of("nms"),
                         NodeName.of("alpha"),
                         link,
-                        System::nanoTime,
+                        () -> System.nanoTime() + skipped,
                         () -> {},
                         configured::get);
     }
@@ -93,6 +96,21 @@ class VirtualAddressesTest {
         addresses.changed();
         assertEquals("noaddresses nms", told().get(2));
         assertEquals(Set.of(), addresses.here().keySet());
+    }
+
+    @Test
+    void anAddressThatStaysMissingWhileTheInstanceIsServedIsAFailure() throws Exception {
+        addresses.take();
+        configured.set(instance(HERE, OTHER));
+        addresses.changed();
+        assertEquals(Optional.empty(), addresses.lost());
+
+        skipped += VirtualAddresses.MISSING_LIMIT.toNanos();
+        assertTrue(addresses.lost().orElseThrow().contains("127.82.1.9"));
+
+        configured.set(instance(OTHER));
+        addresses.drop();
+        assertEquals(Optional.empty(), addresses.lost());
     }
 
     @Test
