@@ -67,12 +67,13 @@ export function operation({ operation: running }) {
   const { id, instance, kind, lost, message, next, phases, state } = running.view;
   const severity = { RUNNING: "busy", DONE: "good" }[state] ?? "alarm";
   const key = lost ? "operation.unknown" : `operation.${state}`;
+  const explained = ["LAST_COPY_STARTED", "MOVE_WAITING"].includes(phases?.at(-1)?.name ?? "");
   return h("section", { class: `note ${severity}`, "data-key": `operation-${id}`, role: "status" },
     sign(severity),
     h("div", {},
       h("p", {}, h("strong", {}, t(key, {
         action: t(`action.${kind}`), instance, time: phases?.length > 0 ? millis(phases.at(-1).afterMillis) : "",
-      })), " ", severity === "alarm" || phases?.at(-1)?.name === "LAST_COPY_STARTED" ? message : null),
+      })), " ", severity === "alarm" || explained ? message : null),
       severity === "alarm" && next && h("p", {}, t("next.label"), ": ", withCommands(next))),
     state !== "RUNNING" && h("button", { type: "button", class: "quiet", "data-do": "dismiss" }, t("action.close")));
 }

@@ -98,7 +98,7 @@ record NodeApiFactory(
                 context.data(),
                 status.views(),
                 invitations,
-                recovery.requests()::stopNode,
+                recovery.recoveries()::stopIfSafe,
                 cluster.server(),
                 cluster.client(),
                 context.wall());

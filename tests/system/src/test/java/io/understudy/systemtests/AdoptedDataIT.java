@@ -44,6 +44,7 @@ class AdoptedDataIT {
             group: campus
             nodes: [alpha, beta]
             failover: manual
+            timers: { start-limit: 2m }
             instances:
               - name: site
                 addresses: ["10.77.0.100/24"]
@@ -104,9 +105,9 @@ class AdoptedDataIT {
         }
     }
 
-    /** With manual failover the server is restarted in place. */
+    /** The instance has no services. With manual failover the server is restarted in place. */
     @Test
-    void anInstanceWithoutServicesIsRestartedWithItsAddressAndFiles() throws Exception {
+    void aRestartInPlaceRestoresAddressAndFilesAndASwitchoverWaitsForReplay() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         try (GuidePair pair = GuidePair.on(BareHosts.makeTwoServers())) {
             hosts = pair.hosts();
@@ -122,6 +123,15 @@ class AdoptedDataIT {
                 assertEquals(ALPHA, pair.awaitRedundancy());
                 hosts.type(ALPHA, "echo later > /srv/site/later.dat; understudy files sync site");
                 assertHasFiles(BETA, files(ALPHA));
+
+                hosts.type(BETA, DebianDatabases.PSQL + "-c 'SELECT pg_wal_replay_pause()'");
+                load.awaitWrites();
+                hosts.at(ALPHA).type("understudy switchover site --wait 1s\n");
+                pair.awaitOutput(ALPHA, "understudy events", "until beta has caught up");
+                load.awaitWrites();
+                hosts.type(BETA, DebianDatabases.PSQL + "-c 'SELECT pg_wal_replay_resume()'");
+                pair.awaitOutput(BETA, "understudy status", "active on beta");
+                load.assertNothingLost();
             }
         }
     }

@@ -35,6 +35,9 @@ final class Active {
             return;
         }
         watchHealth(t);
+        if (CatchUp.duties(t)) {
+            return;
+        }
         if (t.s.degraded.isPresent() && !Holding.handsOff(t) && relieve(t)) {
             return;
         }
@@ -208,7 +211,9 @@ final class Active {
         if (step == Step.SERVICES_START) {
             t.s.startNeeded = outcome == StepOutcome.FAILED;
         }
-        if (step == Step.LAST_COPY_CHECK) {
+        if (step == Step.CATCH_UP) {
+            CatchUp.checked(t, outcome, problem);
+        } else if (step == Step.LAST_COPY_CHECK) {
             PlannedMove.checked(t, outcome, problem);
         } else if (step == Step.KILL) {
             t.s.startNeeded = true;

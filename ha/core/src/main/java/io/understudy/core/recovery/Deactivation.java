@@ -32,6 +32,7 @@ final class Deactivation {
         t.s.phase = Phase.DEACTIVATING;
         t.s.stage = Stage.RECORD;
         t.s.move = Optional.of(move(t, to, reason, park));
+        t.s.catchUp = Optional.empty();
         Map<String, String> details =
                 Map.of("node", t.self().value(), "to", to.value(), "reason", reason.name());
         if (park) {
@@ -51,6 +52,7 @@ final class Deactivation {
     /** The node is to stop: hand over if asked and possible, else park. */
     static void asked(Turn t, Event.Stop stop) {
         t.s.stopAfterwards = true;
+        CatchUp.abandon(t);
         boolean move = stop.handOver() && !Holding.handsOff(t) && Active.refusal(t).isEmpty();
         if (move && t.stepIdle() && t.ledgerIdle()) {
             t.s.leaseDue = Moment.earlier(t.s.leaseDue, t.now);
@@ -97,6 +99,7 @@ final class Deactivation {
             case SERVICES -> t.execute(Step.SERVICES_STOP);
             case DATABASE -> t.execute(Step.DATABASE_STOP);
             case SETTLE -> t.writeLedger(settled(t, move));
+            case TURN_BACK -> t.writeLedger(CatchUp.withdrawal(t));
             case RESUME -> PlannedMove.resume(t);
             case QUIESCE, COPY -> {
                 // A step runs throughout these stages.
@@ -165,7 +168,14 @@ final class Deactivation {
                     release(t);
                 }
             }
-            case DATABASE_STOP -> databaseStopped(t, outcome);
+            case DATABASE_STOP -> databaseStopped(t, outcome, problem);
+            case AWAIT_APPLIED -> {
+                if (outcome != StepOutcome.DONE && CatchUp.mayTurnBack(t)) {
+                    CatchUp.turnBack(t, Problems.of(t, step, outcome, problem));
+                } else {
+                    handOver(t, StepOutcome.DONE);
+                }
+            }
             case KILL -> {
                 if (outcome != StepOutcome.DONE) {
                     t.executeAgain(Step.KILL);
@@ -179,13 +189,27 @@ final class Deactivation {
         }
     }
 
-    private static void databaseStopped(Turn t, StepOutcome outcome) {
+    private static void databaseStopped(Turn t, StepOutcome outcome, Optional<String> problem) {
         if (outcome == StepOutcome.UNKNOWN) {
             t.execute(Step.KILL);
             return;
         }
         // The last look was before: by it they would be killed as soon as this node stands by.
         t.s.databases = t.s.databases.stream().map(d -> DatabaseFacts.stopped(d.name())).toList();
+        boolean incomplete =
+                outcome == StepOutcome.FILES_NOT_COPIED
+                        || (outcome != StepOutcome.DONE && !t.settings.data().synchronous());
+        if (!CatchUp.mayTurnBack(t)) {
+            handOver(t, outcome);
+        } else if (incomplete) {
+            CatchUp.turnBack(t, Problems.of(t, Step.DATABASE_STOP, outcome, problem));
+        } else {
+            t.execute(Step.AWAIT_APPLIED);
+        }
+    }
+
+    /** Records what the stop of the databases has changed, if anything, and releases the lease. */
+    private static void handOver(Turn t, StepOutcome outcome) {
         boolean copied = outcome == StepOutcome.DONE && !t.s.move.orElseThrow().park();
         if (copied && t.settings.data() == Settings.Data.ASYNCHRONOUS) {
             // An orderly stop waits for the attached standby: now it has everything after all.

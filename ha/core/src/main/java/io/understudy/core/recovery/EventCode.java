@@ -61,7 +61,11 @@ public enum EventCode {
     LAST_COPY_DONE(Severity.INFO),
     /** The last copy cannot be made, so the instance does not move. */
     LAST_COPY_FAILED(Severity.WARNING),
-    /** The services run again after a failed last copy. */
+    /** A planned move waits for the standby while the instance serves. */
+    MOVE_WAITING(Severity.INFO),
+    /** The standby cannot take over in time, so the instance does not move. */
+    STANDBY_BEHIND(Severity.WARNING),
+    /** The services run again after a move that turned back. */
     MOVE_CANCELLED(Severity.INFO);
 
     /** How urgent a line is. */

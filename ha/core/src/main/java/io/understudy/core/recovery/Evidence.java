@@ -39,6 +39,7 @@ import java.util.Set;
  *     nothing does, and where it is not active
  * @param homeReadyFor how long the home node has been ready to take the instance back
  * @param lastCopyFailed whether a failed last copy holds back the automatic failback
+ * @param standbyBehind whether the standby's backlog does
  * @param replication how the copies stand, meaningful while active
  * @param degraded what failed while active
  * @param retryIn when what failed is tried again by itself
@@ -66,6 +67,7 @@ public record Evidence(
         Optional<Refusal> giveAway,
         Optional<Duration> homeReadyFor,
         boolean lastCopyFailed,
+        boolean standbyBehind,
         Replication replication,
         Optional<Reason> degraded,
         Optional<Duration> retryIn,
@@ -96,7 +98,8 @@ public record Evidence(
                 left(t),
                 active ? Active.refusal(t) : Optional.empty(),
                 s.homeReadySince.map(now::since),
-                s.copyRetry != PlannedMove.Retry.FREE,
+                s.copyRetry != PlannedMove.Retry.FREE && !s.standbyBehind,
+                s.copyRetry != PlannedMove.Retry.FREE && s.standbyBehind,
                 s.replication,
                 s.degraded,
                 retry(settings, s, now),

@@ -137,7 +137,8 @@ final class LeaseKeeping {
                 EventCode.LEASE_LOST,
                 Map.of("node", t.self().value(), "epoch", t.s.epoch.toString(), "why", why));
         boolean mayServe = t.s.phase != Phase.CLAIMING;
-        if (t.s.planned.isPresent() || t.s.resuming || PlannedMove.copying(t)) {
+        boolean waits = t.s.catchUp.isPresent() || t.s.planned.isPresent();
+        if (waits || t.s.resuming || PlannedMove.copying(t)) {
             // If the peer takes over now, it is a failover without the last copy.
             t.conclude(Optional.of(Refusal.DID_NOT_SUCCEED));
         }

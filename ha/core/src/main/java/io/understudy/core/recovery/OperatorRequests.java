@@ -28,7 +28,7 @@ final class OperatorRequests {
             refuse(t, asked, Refusal.HELD);
             return;
         }
-        if (t.s.request.isPresent() || t.s.planned.isPresent()) {
+        if (t.s.request.isPresent() || t.s.planned.isPresent() || t.s.catchUp.isPresent()) {
             refuse(t, asked, Refusal.BUSY);
             return;
         }

@@ -1,5 +1,6 @@
 package io.understudy.core.recovery;
 
+import java.util.Set;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -7,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A planned move of an instance with cold databases: check the standby, stop the services, restore
- * a last copy on the standby, and only then give the instance away.
+ * A planned move. It first waits for the standby's backlog ({@link CatchUp}). With cold databases
+ * it then checks the standby, stops the services, restores a last copy on the standby, and only
+ * then gives the instance away.
  *
  * <ol>
  *   <li>The ledger names this node until the copy is restored, so losing this node at any earlier
@@ -18,30 +20,74 @@ import java.util.Optional;
  */
 final class PlannedMove {
 
-    /** Whether an automatic failback may try a last copy. */
+    /** Whether a move that nobody asked for may be tried. */
     enum Retry {
         /** Nothing has failed. */
         FREE,
         /** The check failed. It costs clients nothing, so it is repeated. */
         AFTER_PAUSE,
-        /** The copy failed. Each attempt is an outage, so the next one is up to an operator. */
+        /**
+         * The move turned back. Each attempt is an outage, so the next one is up to an operator.
+         */
         NEVER
     }
 
     private PlannedMove() {}
 
-    /** Moves the instance to the peer, with a last copy if it needs one and no loss is accepted. */
+    /** Moves the instance to the peer; an accepted loss skips the checks and the last copy. */
     static void begin(Turn t, Reason reason, boolean acceptLoss) {
-        if (!t.settings.lastCopy() || acceptLoss) {
+        if (acceptLoss) {
             Deactivation.begin(t, t.peer(), reason, false);
-            return;
+        } else if (t.settings.catchUp() && t.s.degraded.isEmpty()) {
+            CatchUp.begin(t, reason);
+        } else {
+            proceed(t, reason);
         }
-        t.s.planned = Optional.of(reason);
-        t.execute(Step.LAST_COPY_CHECK);
     }
 
-    /** Returns whether an automatic failback may begin now. */
+    /** Moves without a look at the standby's backlog. No step and no ledger call may be open. */
+    static void proceed(Turn t, Reason reason) {
+        if (t.settings.lastCopy()) {
+            t.s.planned = Optional.of(reason);
+            t.execute(Step.LAST_COPY_CHECK);
+        } else {
+            Deactivation.begin(t, t.peer(), reason, false);
+        }
+    }
+
+    /** The standby has caught up: the move goes on, and may turn back after the stop. */
+    static void caughtUp(Turn t, Reason reason) {
+        t.s.reasonBeforeMove = Optional.of(t.s.ledger.orElseThrow().reason());
+        t.s.planned = Optional.of(reason);
+        if (t.settings.lastCopy()) {
+            t.execute(Step.LAST_COPY_CHECK);
+        }
+    }
+
+    /** Says why a move that has been accepted cannot go on. */
+    static Optional<Refusal> refusal(Turn t) {
+        return Holding.handsOff(t) ? Optional.of(Refusal.HELD) : Active.refusal(t);
+    }
+
+    /** Returns whether a failed check is worth an event: automatic repetitions are not. */
+    static boolean isNews(Turn t) {
+        return t.s.request.isPresent() || t.s.copyRetry == Retry.FREE;
+    }
+
+    /** A check has failed while the instance served. */
+    static void postpone(Turn t, Refusal why) {
+        if (t.s.copyRetry == Retry.FREE) {
+            t.s.copyRetry = Retry.AFTER_PAUSE;
+        }
+        t.s.copyRetryDue = t.now.plus(t.timers().failedRetry());
+        t.conclude(Optional.of(why));
+    }
+
+    /** Returns whether a move that nobody asked for may begin now. */
     static boolean mayRetry(Turn t) {
+        if (t.s.catchUp.isPresent()) {
+            return false;
+        }
         return switch (t.s.copyRetry) {
             case FREE -> true;
             case AFTER_PAUSE -> t.reached(t.s.copyRetryDue);
@@ -55,14 +101,11 @@ final class PlannedMove {
             return;
         }
         t.s.planned = Optional.empty();
-        if (t.s.request.isPresent() || t.s.copyRetry == Retry.FREE) {
+        t.s.reasonBeforeMove = Optional.empty();
+        if (isNews(t)) {
             tellFailure(t, Problems.of(t, Step.LAST_COPY_CHECK, outcome, problem));
         }
-        if (t.s.copyRetry == Retry.FREE) {
-            t.s.copyRetry = Retry.AFTER_PAUSE;
-        }
-        t.s.copyRetryDue = t.now.plus(t.timers().failedRetry());
-        t.conclude(Optional.of(Refusal.LAST_COPY_FAILED));
+        postpone(t, Refusal.LAST_COPY_FAILED);
     }
 
     /** Continues a move whose check has passed. Returns whether a move is still under way. */
@@ -75,13 +118,17 @@ final class PlannedMove {
         }
         Reason reason = t.s.planned.get();
         t.s.planned = Optional.empty();
-        Optional<Refusal> refusal =
-                Holding.handsOff(t) ? Optional.of(Refusal.HELD) : Active.refusal(t);
+        Optional<Refusal> refusal = refusal(t);
         if (refusal.isPresent()) {
+            t.s.reasonBeforeMove = Optional.empty();
             t.conclude(refusal);
             return false;
         }
-        stopServices(t, reason);
+        if (t.settings.lastCopy()) {
+            stopServices(t, reason);
+        } else {
+            Deactivation.begin(t, t.peer(), reason, false);
+        }
         return true;
     }
 
@@ -96,11 +143,12 @@ final class PlannedMove {
         t.execute(Step.SERVICES_STOP);
     }
 
-    /** Returns whether the services are down for a last copy and the instance is not given away. */
+    /** Returns whether the services are down and the instance is not being given away. */
     static boolean copying(Turn t) {
         return t.s.phase == Phase.DEACTIVATING
                 && (t.s.stage == Stage.QUIESCE
                         || t.s.stage == Stage.COPY
+                        || t.s.stage == Stage.TURN_BACK
                         || t.s.stage == Stage.RESUME);
     }
 
@@ -140,12 +188,13 @@ final class PlannedMove {
     }
 
     private static void tellFailure(Turn t, String why) {
+        t.s.standbyBehind = false;
         t.tell(
                 EventCode.LAST_COPY_FAILED,
                 Map.of("node", t.self().value(), "to", t.peer().value(), "why", why));
     }
 
-    /** After a failed copy: serves here again, or parks the instance if this node is stopping. */
+    /** After a failed move: serves here again, or parks the instance if this node is stopping. */
     static void resume(Turn t) {
         if (t.s.stopAfterwards) {
             t.conclude(Optional.of(Refusal.STOPPING));
@@ -162,6 +211,9 @@ final class PlannedMove {
         if (restart && !ReplicationKeeping.recordedAlone(t)) {
             return;
         }
+        // If the database does not start again, the standby may lack what this tenure wrote.
+        t.s.inSyncBefore = restart ? Set.of(t.self()) : t.s.inSyncBefore;
+        t.s.reasonBeforeMove = Optional.empty();
         t.s.phase = Phase.ACTIVATING;
         t.s.stage = restart ? Stage.RECORD : Stage.DATABASE;
         t.s.move = Optional.empty();
@@ -169,20 +221,24 @@ final class PlannedMove {
         t.s.resuming = true;
     }
 
-    /** The entry that {@link #resume} asked for was answered. */
+    /** The entry that withdraws the move, or that {@link #resume} asked for, was stored. */
     static void recorded(Turn t, LedgerEntry entry) {
         if (t.s.ledger.filter(before -> before.inSync().contains(t.peer())).isPresent()) {
             t.tell(EventCode.UNPROTECTED, Map.of("node", t.peer().value()));
         }
         t.learn(Optional.of(entry));
+        if (t.s.stage == Stage.TURN_BACK) {
+            t.s.stage = Stage.RESUME;
+        }
     }
 
-    /** The services were started again after a failed copy. */
+    /** The services were started again after a failed move. */
     static void resumed(Turn t) {
         t.s.resuming = false;
         t.s.servicesOfBefore = true;
         t.tell(EventCode.MOVE_CANCELLED, Map.of("node", t.self().value()));
-        t.conclude(Optional.of(Refusal.LAST_COPY_FAILED));
+        t.conclude(
+                Optional.of(t.s.standbyBehind ? Refusal.STANDBY_BEHIND : Refusal.LAST_COPY_FAILED));
     }
 
     /** This node must stop without a hand-over: it does not wait for the copy. */
@@ -192,7 +248,7 @@ final class PlannedMove {
             t.s.running = Optional.empty();
             t.conclude(Optional.of(Refusal.STOPPING));
             Deactivation.begin(t, t.self(), Reason.GRACEFUL_SHUTDOWN, true);
-        } else if (copying(t)) {
+        } else if (copying(t) && t.s.stage != Stage.TURN_BACK) {
             t.s.stage = Stage.RESUME;
         }
     }
@@ -200,6 +256,9 @@ final class PlannedMove {
     /** Forgets everything that belongs to the tenure. */
     static void reset(Turn t) {
         t.s.planned = Optional.empty();
+        t.s.catchUp = Optional.empty();
+        t.s.reasonBeforeMove = Optional.empty();
+        t.s.standbyBehind = false;
         t.s.quiesced = false;
         t.s.killedForCopy = false;
         t.s.resuming = false;

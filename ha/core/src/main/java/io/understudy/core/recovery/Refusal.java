@@ -39,5 +39,7 @@ public enum Refusal {
     /** The cold databases could not be copied to the peer; the instance has not moved. */
     LAST_COPY_FAILED,
     /** No node serves, so no last copy can be made; --accept-loss overrides. */
-    NO_LAST_COPY
+    NO_LAST_COPY,
+    /** The standby could not take over in time; the instance has not moved. */
+    STANDBY_BEHIND
 }

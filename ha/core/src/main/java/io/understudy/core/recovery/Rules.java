@@ -115,6 +115,11 @@ class Rules {
         return true;
     }
 
+    /** A planned move keeps the lease until the standby has applied everything. */
+    boolean turnsBack() {
+        return true;
+    }
+
     /** A tenure that begins with an accepted loss says so in the ledger. */
     boolean recordsAcceptedLoss() {
         return true;

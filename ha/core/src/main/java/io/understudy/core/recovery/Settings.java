@@ -18,6 +18,8 @@ import java.util.Objects;
  * @param data whether and how databases are kept twice
  * @param continues whether the group's policy is to go on where no majority answers
  * @param lastCopy whether a planned move copies cold databases to the peer first
+ * @param catchUp whether a planned move waits for the standby's backlog; false without replicated
+ *     data, and in decisions that earlier releases recorded
  */
 public record Settings(
         NodeName self,
@@ -29,9 +31,36 @@ public record Settings(
         boolean automaticFallback,
         Data data,
         boolean continues,
-        boolean lastCopy) {
+        boolean lastCopy,
+        boolean catchUp) {
 
-    /** For an instance without cold databases. */
+    /** For an instance whose planned moves wait for its replicated data, if it has any. */
+    public Settings(
+            NodeName self,
+            InstanceName instance,
+            NodeName home,
+            NodeName backup,
+            Timers timers,
+            boolean automaticFailover,
+            boolean automaticFallback,
+            Data data,
+            boolean continues,
+            boolean lastCopy) {
+        this(
+                self,
+                instance,
+                home,
+                backup,
+                timers,
+                automaticFailover,
+                automaticFallback,
+                data,
+                continues,
+                lastCopy,
+                data.present());
+    }
+
+    /** For an instance whose planned moves wait for nothing. */
     public Settings(
             NodeName self,
             InstanceName instance,
@@ -52,6 +81,7 @@ public record Settings(
                 automaticFallback,
                 data,
                 continues,
+                false,
                 false);
     }
 

@@ -130,6 +130,15 @@ public final class Situation implements Cloneable {
     Moment followDue;
     Optional<Moment> peerPrimarySince = Optional.empty();
 
+    // A planned move that waits for the standby.
+    Optional<CatchUp.Wait> catchUp = Optional.empty();
+
+    /** Present while a move may turn back: the ledger's reason before it began. */
+    Optional<Reason> reasonBeforeMove = Optional.empty();
+
+    /** Whether the standby's backlog, not a last copy, is what stopped the last move. */
+    boolean standbyBehind;
+
     // A planned move with a last copy.
     Optional<Reason> planned = Optional.empty();
     boolean quiesced;

@@ -14,6 +14,8 @@ enum Stage {
     QUIESCE,
     /** The last copy is being made and restored. */
     COPY,
-    /** The last copy has failed, and the instance is about to serve here again. */
+    /** The standby cannot take over in time, and the recorded move is being withdrawn. */
+    TURN_BACK,
+    /** The move has failed, and the instance is about to serve here again. */
     RESUME
 }

@@ -34,7 +34,11 @@ public enum Step {
     /** Check that the standby would restore a last copy of the cold databases; changes nothing. */
     LAST_COPY_CHECK(true),
     /** Copy the cold databases and restore them on the standby; any later step cancels it. */
-    LAST_COPY(true);
+    LAST_COPY(true),
+    /** Check briefly that the standby lags by no more than the stop limit; changes nothing. */
+    CATCH_UP(true),
+    /** After the stop: wait up to the stop limit until the standby has applied what it received. */
+    AWAIT_APPLIED(true);
 
     private final boolean needsLease;
 

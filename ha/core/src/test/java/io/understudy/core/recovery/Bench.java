@@ -254,7 +254,12 @@ final class Bench {
                 service = ServiceCondition.STOPPED;
                 databaseRuns = false;
             }
-            case REPLICATE_SYNC, REPLICATE_ASYNC, LAST_COPY_CHECK, LAST_COPY -> {
+            case REPLICATE_SYNC,
+                    REPLICATE_ASYNC,
+                    LAST_COPY_CHECK,
+                    LAST_COPY,
+                    CATCH_UP,
+                    AWAIT_APPLIED -> {
                 // Nothing starts or stops.
             }
         }

@@ -188,6 +188,15 @@ public enum Mutant {
                             return false;
                         }
                     }),
+    /** Gives a planned move's lease to a standby that is still applying. */
+    MOVES_BEHIND_A_BACKLOG(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean turnsBack() {
+                            return false;
+                        }
+                    }),
     /** Does not record that a tenure began with an accepted loss. */
     FORGETS_AN_ACCEPTED_LOSS(
             () ->

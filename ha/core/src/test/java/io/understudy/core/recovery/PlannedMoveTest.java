@@ -40,7 +40,8 @@ class PlannedMoveTest {
                                 automaticFailback,
                                 data,
                                 false,
-                                true));
+                                true,
+                                false));
         return b;
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.core.simulation;
 
+import io.understudy.core.recovery.StepOutcome;
 import io.understudy.core.recovery.EventCode;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
@@ -53,6 +54,7 @@ final class Checks {
     final Set<Long> acknowledged = new HashSet<>();
     private final Map<Epoch, String> tenures = new HashMap<>();
     private final Map<SimNode, Long> servedWell = new HashMap<>();
+    private final Map<SimNode, Epoch> checkedMoves = new HashMap<>();
     private Epoch highest = Epoch.NONE;
     private Optional<LedgerEntry> newest = Optional.empty();
 
@@ -145,6 +147,24 @@ final class Checks {
                         .anyMatch(e -> e instanceof Effect.Tell t && t.code() == EventCode.RECOVER);
         if (told && node.sim.bare && !node.servicesUp) {
             throw new Violation(node.name + " has recovered without its addresses");
+        }
+    }
+
+    /** I12: a move that passed its check gives no lease to a standby that is still applying. */
+    private void plannedMove(SimNode node, Situation before, Event event, Decision decision) {
+        Situation after = decision.situation();
+        boolean passed =
+                before.runningStep().equals(Optional.of(Step.CATCH_UP))
+                        && event instanceof Event.StepEnded ended
+                        && ended.outcome() == StepOutcome.DONE;
+        if (passed && after.phase() == Phase.DEACTIVATING) {
+            checkedMoves.put(node, after.epoch());
+        } else if (after.phase() != Phase.DEACTIVATING) {
+            boolean checked = before.epoch().equals(checkedMoves.remove(node));
+            boolean given = after.phase() == Phase.STANDBY && !before.stopping();
+            if (checked && given && node.peerNode().copy.applying()) {
+                throw new Violation(node.name + " hands over to a standby that is still applying");
+            }
         }
     }
 
@@ -260,6 +280,7 @@ final class Checks {
         goingOn(node, before, decision);
         silentDatabase(node, before, event, decision);
         recovered(node, decision);
+        plannedMove(node, before, event, decision);
         Situation after = decision.situation();
         boolean known = before.onHold() && after.onHold();
         if (!known || before.asked() || before.stopping()) {

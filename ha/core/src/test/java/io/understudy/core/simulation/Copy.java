@@ -1,5 +1,6 @@
 package io.understudy.core.simulation;
 
+import java.time.Duration;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
@@ -28,6 +29,9 @@ final class Copy {
     /** As a standby: attached to the peer's primary of this tenure. */
     boolean attached;
 
+    /** Until when it is busy with a slow transaction, on the world's clock. */
+    long applyingUntil;
+
     /** Writes that wait for the standby, with what to do when it has them. */
     private final Map<Long, LongConsumer> waiting = new HashMap<>();
 
@@ -39,6 +43,18 @@ final class Copy {
 
     boolean primary() {
         return role == DatabaseRole.PRIMARY && node.childrenAlive();
+    }
+
+    boolean applying() {
+        return node.world.now() < applyingUntil;
+    }
+
+    /** Receives a transaction that takes long to apply, if it is a standby that streams. */
+    void receiveSlow(Duration time) {
+        if (streaming(node.peerNode().copy)) {
+            node.world.tell(node.name + " applies a transaction for " + time);
+            applyingUntil = node.world.now() + time.toNanos();
+        }
     }
 
     void append(long id) {

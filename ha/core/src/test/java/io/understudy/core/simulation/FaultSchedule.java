@@ -1,5 +1,6 @@
 package io.understudy.core.simulation;
 
+import io.understudy.core.recovery.Phase;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.timing.Timer;
@@ -44,7 +45,29 @@ final class FaultSchedule {
         if (sim.continues && sim.policy.nextInt(3) > 0) {
             end = Math.max(end, oneAfterAnother(from) + Duration.ofSeconds(6).toNanos());
         }
-        return end + 1;
+        return Math.max(end, slowTransaction(from)) + 1;
+    }
+
+    /** A switchover meets a slow transaction, committed just before or after the check. */
+    private long slowTransaction(long from) {
+        SplittableRandom random = new SplittableRandom(sim.seed ^ 0x510eL);
+        if (!sim.data.present() || random.nextInt(6) > 0) {
+            return from;
+        }
+        long asked = from + Duration.ofMillis(random.nextInt(14_000)).toNanos();
+        long committed = asked + Duration.ofMillis(random.nextInt(-60, 60)).toNanos();
+        Duration takes = Duration.ofMillis(random.nextInt(1_000, 16_000));
+        for (SimNode node : List.of(sim.alpha, sim.beta)) {
+            at(committed, () -> node.copy.receiveSlow(takes));
+            at(
+                    asked,
+                    () -> {
+                        if (node.running && node.situation.phase() == Phase.ACTIVE) {
+                            sim.operator(node, OperatorAction.SWITCHOVER, false);
+                        }
+                    });
+        }
+        return committed + takes.toNanos();
     }
 
     /**

@@ -199,6 +199,12 @@ final class PairInstance {
                 return replicate();
             }
             case REPLICATE_ASYNC -> mode = ReplicationMode.ASYNCHRONOUS;
+            case CATCH_UP -> {
+                return replicate();
+            }
+            case AWAIT_APPLIED -> {
+                return node.reaches() && node.peer().reaches();
+            }
             case LAST_COPY, LAST_COPY_CHECK -> throw new IllegalStateException("no cold database");
         }
         return true;

@@ -97,6 +97,7 @@ final class PairSimulation {
                             true,
                             false,
                             data,
+                            false,
                             false);
             node.instances.add(new PairInstance(node, settings, history));
         }

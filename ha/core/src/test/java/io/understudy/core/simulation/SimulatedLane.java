@@ -62,6 +62,12 @@ final class SimulatedLane {
             case DATABASE_STANDBY -> follow(mine, e);
             case LAST_COPY_CHECK -> finish(mine, world.between(2, 50), e, this::reachPeer);
             case LAST_COPY -> finish(mine, world.between(200, 4000), e, this::lastCopy);
+            case CATCH_UP -> finish(mine, Duration.ofMillis(10), e, this::caughtUp);
+            case AWAIT_APPLIED -> {
+                long deadline =
+                        world.now() + node.recovery.settings().timers().stopLimit().toNanos();
+                finish(mine, Duration.ofMillis(5), e, () -> applied(deadline));
+            }
             case REPLICATE_SYNC -> {
                 node.copy.mode = ReplicationMode.SYNCHRONOUS;
                 awaitStandby(mine, e, node.copy.log.size(), world.now() + 1_500_000_000L);
@@ -112,6 +118,9 @@ final class SimulatedLane {
     private Optional<StepOutcome> primary(Effect.Execute e) {
         Copy copy = node.copy;
         boolean create = e.step() == Step.DATABASE_CREATE && !copy.exists;
+        if (copy.applying()) {
+            return Optional.empty();
+        }
         boolean missing = !copy.exists && !create;
         boolean fails = node.diskHangs() || node.sim.databaseFails(node);
         if (missing || e.epoch().isBefore(copy.epoch) || fails) {
@@ -128,6 +137,23 @@ final class SimulatedLane {
                         : ReplicationMode.ASYNCHRONOUS;
         node.sim.checks.becamePrimary(node, e.epoch());
         return Optional.of(StepOutcome.DONE);
+    }
+
+    private Optional<StepOutcome> caughtUp() {
+        Copy standby = node.peerNode().copy;
+        boolean ready = standby.streaming(node.copy) && !standby.applying();
+        return Optional.of(ready ? StepOutcome.DONE : StepOutcome.FAILED);
+    }
+
+    private Optional<StepOutcome> applied(long deadline) {
+        Copy standby = node.peerNode().copy;
+        boolean answers =
+                standby.role == DatabaseRole.STANDBY
+                        && node.world.both(node.name, standby.node.name);
+        if (answers && !standby.applying()) {
+            return Optional.of(StepOutcome.DONE);
+        }
+        return Optional.of(StepOutcome.FAILED).filter(late -> node.world.now() > deadline);
     }
 
     private Optional<StepOutcome> reachPeer() {

@@ -1,5 +1,6 @@
 package io.understudy.node.instance;
 
+import io.understudy.core.text.Phrase;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -74,6 +75,7 @@ public final class InstanceParts implements AutoCloseable {
     private volatile VolumeWatch volumes;
     private final StandbyCopies copies;
     private final ReplicatedFiles files;
+    private final StandbyBacklog backlog;
     private final VirtualAddresses addresses;
     private final HookRunner hooks;
     private volatile Optional<Epoch> coming = Optional.empty();
@@ -107,6 +109,8 @@ public final class InstanceParts implements AutoCloseable {
         this.addresses = made.addresses(this::instance, settings.self());
         this.hooks = made.hooks(settings.self());
         this.files = made.files().forInstance(configured.name(), () -> partner.map(Member::name));
+        this.backlog =
+                new StandbyBacklog(engines, () -> StandbyBacklog.rounds(files), made.nanos());
         files.configure(configured.files());
         addresses.guardPorts(configured.ports());
     }
@@ -243,6 +247,9 @@ public final class InstanceParts implements AutoCloseable {
 
     /** Carries out a step; returns what came of it, with the reason where it did not succeed. */
     public Event.StepEnded carryOut(Effect.Execute step) throws Exception {
+        if (step.step() == Step.CATCH_UP || step.step() == Step.AWAIT_APPLIED) {
+            return awaitStandby(step);
+        }
         try {
             prepare(step);
         } catch (IOException | AddressException e) {
@@ -251,6 +258,8 @@ public final class InstanceParts implements AutoCloseable {
         StepOutcome outcome;
         try {
             outcome = outcome(step);
+        } catch (NotPromotedException e) {
+            return failed(step, e);
         } catch (ExecutionException e) {
             if (!usersNotTaken(step)) {
                 throw e;
@@ -266,6 +275,16 @@ public final class InstanceParts implements AutoCloseable {
                         ? Optional.empty()
                         : Optional.of(StepProblem.of(step, outcome, services(), settings.timers()));
         return new Event.StepEnded(step.ticket(), outcome, why);
+    }
+
+    private Event.StepEnded awaitStandby(Effect.Execute step) throws InterruptedException {
+        Duration limit = settings.timers().stopLimit();
+        Optional<Phrase> problem =
+                step.step() == Step.CATCH_UP ? backlog.check(limit) : backlog.awaitApplied(limit);
+        return new Event.StepEnded(
+                step.ticket(),
+                problem.isPresent() ? StepOutcome.FAILED : StepOutcome.DONE,
+                problem.map(Phrase::toString));
     }
 
     /** Does the part of a step that starts no database and no service, and so accepts no write. */
@@ -297,8 +316,8 @@ public final class InstanceParts implements AutoCloseable {
                             step.epoch(),
                             ReplicationMode.ASYNCHRONOUS,
                             settings.timers().stopLimit());
-            case LAST_COPY_CHECK, LAST_COPY ->
-                    throw new IllegalArgumentException(step.step() + " is not a step of the parts");
+            case LAST_COPY_CHECK, LAST_COPY, CATCH_UP, AWAIT_APPLIED ->
+                    throw new IllegalArgumentException(step.step() + " is carried out elsewhere");
         };
     }
 
@@ -453,7 +472,7 @@ public final class InstanceParts implements AutoCloseable {
     }
 
     private StepOutcome primary(Effect.Execute step)
-            throws InterruptedException, DatabaseException {
+            throws InterruptedException, DatabaseException, IOException {
         // Answers come while the databases start.
         addresses.expect();
         ReplicationMode mode =
@@ -462,14 +481,29 @@ public final class InstanceParts implements AutoCloseable {
                         : ReplicationMode.ASYNCHRONOUS;
         boolean create = step.step() == Step.DATABASE_CREATE;
         files.serve(step.epoch());
+        boolean anyWritable = false;
         for (DatabaseEngine engine : engines.values()) {
             try {
                 engine.primary(step.epoch(), mode, create, settings.timers().startLimit());
             } catch (StaleEpochException e) {
                 return StepOutcome.FAILED;
+            } catch (DatabaseException e) {
+                throw !anyWritable && engine.abortPromotion(step.epoch())
+                        ? new NotPromotedException(e)
+                        : e;
             }
+            anyWritable = true;
         }
         return StepOutcome.DONE;
+    }
+
+    /** No database has accepted a write, so the other node may take the instance back. */
+    private static final class NotPromotedException extends DatabaseException {
+        private static final long serialVersionUID = 1;
+
+        NotPromotedException(DatabaseException cause) {
+            super(cause.getMessage(), cause);
+        }
     }
 
     private StepOutcome follow(Epoch epoch) throws DatabaseException, InterruptedException {
@@ -554,6 +588,7 @@ public final class InstanceParts implements AutoCloseable {
         onBoth.close();
         volumes.close();
         files.stop();
+        backlog.close();
         engines.values().forEach(DatabaseEngine::close);
     }
 }

@@ -47,6 +47,9 @@ public final class StepProblem {
         if (outcome == StepOutcome.FILES_NOT_COPIED) {
             return Phrase.of("heard.files-not-copied").toString();
         }
+        if (outcome == StepOutcome.FAILED && step.step() == Step.DATABASE_STOP) {
+            return Phrase.of("heard.standby-incomplete").toString();
+        }
         boolean primary = step.step() == Step.DATABASE_PRIMARY;
         if (outcome == StepOutcome.FAILED && (primary || step.step() == Step.DATABASE_CREATE)) {
             return Phrase.of("heard.later-tenure", step.epoch()).toString();

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The first phase of a stop with hand-over: instances that need a last copy move while the node is
- * still fully running, so that the stop can be cancelled if a copy fails.
+ * The first phase of a stop with hand-over: instances with data move while the node is still fully
+ * running, so that the stop can be cancelled if the standby cannot take them.
  */
 final class HandOver {
 
@@ -26,6 +26,8 @@ final class HandOver {
 
     /** A move that could not begin leaves its instance to be parked, like any other instance. */
     private static boolean cancelsStop(Refusal refusal) {
-        return refusal == Refusal.LAST_COPY_FAILED || refusal == Refusal.DID_NOT_SUCCEED;
+        return refusal == Refusal.LAST_COPY_FAILED
+                || refusal == Refusal.STANDBY_BEHIND
+                || refusal == Refusal.DID_NOT_SUCCEED;
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.node.recovery;
 
+import io.understudy.core.recovery.EventCode;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Refusal;
 import io.understudy.core.text.Heard;
@@ -81,6 +82,12 @@ public final class Operations {
         for (Entry entry : entries.values()) {
             if (entry.state.equals("RUNNING") && entry.instance.equals(instance)) {
                 entry.phases.add(new OperationView.Phase(tell.code().name(), since(entry)));
+                if (tell.code() == EventCode.MOVE_WAITING) {
+                    entry.progress = Heard.in(tell.details().get("why"));
+                } else if (tell.details().containsKey("to")) {
+                    // The move has gone on, or has been given up.
+                    entry.progress = null;
+                }
                 if (why.isPresent()) {
                     entry.problem =
                             Phrase.of(
@@ -133,6 +140,7 @@ public final class Operations {
             boolean late =
                     refusal.get() == Refusal.DID_NOT_SUCCEED
                             || refusal.get() == Refusal.TIMED_OUT
+                            || refusal.get() == Refusal.STANDBY_BEHIND
                             || refusal.get() == Refusal.LAST_COPY_FAILED;
             ErrorCode code = codeOf(refusal.get());
             entry.state = late ? "FAILED" : "REFUSED";
@@ -156,6 +164,7 @@ public final class Operations {
                     switch (refusal.get()) {
                         case LAST_COPY_FAILED -> Phrase.of("last-copy-next", entry.instance);
                         case NO_LAST_COPY -> Phrase.of("no-last-copy-next", entry.instance);
+                        case STANDBY_BEHIND -> Phrase.of("standby-behind-next");
                         default -> code.next();
                     };
         }
@@ -180,7 +189,7 @@ public final class Operations {
             case ALREADY_THERE, NOTHING_TO_RECOVER -> ErrorCode.ALREADY_THERE;
             case BUSY -> ErrorCode.OPERATION_UNDER_WAY;
             case HELD -> ErrorCode.HELD;
-            case PEER_NOT_HEARD, PEER_NOT_ABLE -> ErrorCode.PEER_NOT_READY;
+            case PEER_NOT_HEARD, PEER_NOT_ABLE, STANDBY_BEHIND -> ErrorCode.PEER_NOT_READY;
             case PEER_NOT_IN_SYNC, NOT_IN_SYNC, PINNED, LAST_COPY_FAILED, NO_LAST_COPY ->
                     ErrorCode.NOT_IN_SYNC;
             case HOLDER_LIVES, DID_NOT_SUCCEED, STAND_ALONE, NOBODY_SERVES, NO_COPY ->

@@ -1,5 +1,6 @@
 package io.understudy.node.recovery;
 
+import java.util.function.Predicate;
 import io.understudy.cluster.casting.CastingService;
 import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
@@ -443,11 +444,26 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
      * @return the ids of the operations that move these instances
      */
     public List<String> stop(boolean handOver, String by) {
+        return stop(handOver, by, Settings::lastCopy);
+    }
+
+    /**
+     * As {@link #stop}, for a stop that can be put off: instances with replicated data also move
+     * first, and a standby that cannot take over in time cancels the stop.
+     */
+    public List<String> stopIfSafe(boolean handOver, String by) {
+        return stop(handOver, by, settings -> settings.lastCopy() || settings.catchUp());
+    }
+
+    private List<String> stop(boolean handOver, String by, Predicate<Settings> movesFirst) {
         List<String> ids = new ArrayList<>();
         List<CompletableFuture<Optional<Refusal>>> moves = new ArrayList<>();
         loops.forEach(
                 (name, loop) -> {
-                    if (handOver && !stoppingAll && loop.settings().lastCopy() && loop.active()) {
+                    if (handOver
+                            && !stoppingAll
+                            && movesFirst.test(loop.settings())
+                            && loop.active()) {
                         OperatorAction action = OperatorAction.SWITCHOVER;
                         String id = around.operations().begin(action.name(), name.value(), by);
                         ids.add(id);

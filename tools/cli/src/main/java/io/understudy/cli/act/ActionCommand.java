@@ -78,7 +78,7 @@ public class ActionCommand extends RemoteCommand {
             Optional<JsonNode> fresh = look(client, operation, end);
             answer = fresh.orElse(answer);
             operation = client.as(answer, OperationView.class);
-            if (fresh.isPresent() && makesLastCopy(operation)) {
+            if (fresh.isPresent() && hasProgress(operation)) {
                 showProgress(operation);
                 end = wait == null ? System.nanoTime() + limit.toNanos() : end;
             }
@@ -86,11 +86,13 @@ public class ActionCommand extends RemoteCommand {
         return conclude(operation, answer, Duration.ofNanos(System.nanoTime() - began));
     }
 
-    private static boolean makesLastCopy(OperationView operation) {
+    /** Returns whether the move is making a last copy, or waiting for the standby. */
+    private static boolean hasProgress(OperationView operation) {
         List<OperationView.Phase> phases = operation.phases();
         return phases != null
                 && !phases.isEmpty()
-                && phases.get(phases.size() - 1).name().equals(EventCode.LAST_COPY_STARTED.name());
+                && List.of(EventCode.LAST_COPY_STARTED.name(), EventCode.MOVE_WAITING.name())
+                        .contains(phases.get(phases.size() - 1).name());
     }
 
     /** Prints a line when the progress has changed, at most one a second. */

@@ -103,9 +103,11 @@ final class StopMonitor {
                                         && Set.of("SELF", "HEARD").contains(m.contact()));
     }
 
-    /** A node calls its stop off when the last copy of a cold-standby instance fails. */
+    /**
+     * A node calls its stop off when a last copy fails, or the standby cannot take over in time.
+     */
     private void requireNotCancelled() {
-        if (moving.stream().noneMatch(ClusterView.Instance::cold)) {
+        if (moving.stream().noneMatch(StopMonitor::hasData)) {
             return;
         }
         String since = URLEncoder.encode(before.time(), StandardCharsets.UTF_8);
@@ -120,6 +122,12 @@ final class StopMonitor {
         if (events.findValuesAsText("code").contains(CANCELLED)) {
             throw console.failure(ExitCode.FAILED, "stop.cancelled", target);
         }
+    }
+
+    private static boolean hasData(ClusterView.Instance instance) {
+        return instance.cold()
+                || "SYNCHRONOUS".equals(instance.protection())
+                || "UNPROTECTED".equals(instance.protection());
     }
 
     private Outcome handOverIn(ClusterView view) {

@@ -1,5 +1,7 @@
 package io.understudy.cli.node;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -100,9 +102,10 @@ class NodeStopCommandTest {
         assertTrue(terminal.err().contains("understudy failover nms"), terminal.err());
     }
 
-    @Test
-    void aStopThatTheNodeCancelsFails() {
-        sees("HEARD", true, "\"active\": \"alpha\", \"cold\": true");
+    @ParameterizedTest
+    @ValueSource(strings = {"\"cold\": true", "\"protection\": \"SYNCHRONOUS\""})
+    void aStopThatTheNodeCancelsFails(String data) {
+        sees("HEARD", true, "\"active\": \"alpha\", " + data);
         node.answers(
                 "GET /api/v1/events?node=alpha&code=NODE_STOP_CANCELLED&since=T",
                 200,

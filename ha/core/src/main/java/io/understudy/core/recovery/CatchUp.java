@@ -1,0 +1,135 @@
+package io.understudy.core.recovery;
+
+import io.understudy.core.ledger.LedgerEntry;
+import io.understudy.core.ledger.Reason;
+import io.understudy.core.time.Moment;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps a planned move from stopping the instance for a standby that cannot take over in time.
+ *
+ * <ol>
+ *   <li>The move waits, up to the start limit, until the standby lags by no more than the stop
+ *       limit. The instance serves meanwhile, and the checks are short, so that failures are
+ *       handled between them as usual.
+ *   <li>After the stop the lease is kept until the standby has applied everything. If it has not
+ *       within the stop limit, the move is withdrawn from the ledger and the instance resumes here.
+ * </ol>
+ */
+final class CatchUp {
+
+    /** Long enough for the observations that find a failed database. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /**
+     * A move that waits.
+     *
+     * @param next when the standby is checked again
+     * @param why what the last check found; empty before the first has ended
+     */
+    record Wait(Reason reason, Moment until, Moment next, Optional<String> why) {}
+
+    private CatchUp() {}
+
+    /** Begins with the first check. No step may be open. */
+    static void begin(Turn t, Reason reason) {
+        Moment until = t.now.plus(t.timers().startLimit());
+        t.s.catchUp = Optional.of(new Wait(reason, until, t.now, Optional.empty()));
+        t.execute(Step.CATCH_UP);
+    }
+
+    /** Checks again when that is due, or ends the wait. Returns whether the move has gone on. */
+    static boolean duties(Turn t) {
+        if (t.s.catchUp.isEmpty() || !t.stepIdle() || !t.ledgerIdle()) {
+            return false;
+        }
+        Wait wait = t.s.catchUp.get();
+        Optional<Refusal> refusal = PlannedMove.refusal(t);
+        if (refusal.equals(Optional.of(Refusal.PEER_NOT_IN_SYNC)) && wait.why().isPresent()) {
+            // A standby that falls far enough behind is no longer waited for by commits.
+            giveUp(t, wait.why().get());
+        } else if (refusal.isPresent() || (t.s.degraded.isPresent() && t.s.request.isEmpty())) {
+            t.s.catchUp = Optional.empty();
+            t.conclude(refusal);
+        } else if (t.s.degraded.isPresent()) {
+            // Clients are not served here any more, so waiting would only prolong the outage.
+            t.s.catchUp = Optional.empty();
+            PlannedMove.proceed(t, wait.reason());
+            return true;
+        } else if (t.reached(wait.next())) {
+            t.execute(Step.CATCH_UP);
+        }
+        return false;
+    }
+
+    /** A check has ended; the instance still serves. */
+    static void checked(Turn t, StepOutcome outcome, Optional<String> problem) {
+        if (t.s.catchUp.isEmpty()) {
+            return;
+        }
+        Wait wait = t.s.catchUp.get();
+        if (outcome == StepOutcome.DONE) {
+            t.s.catchUp = Optional.empty();
+            // The time limit of a request does not include the wait.
+            t.s.request = t.s.request.map(request -> request.askedAt(t.now));
+            PlannedMove.caughtUp(t, wait.reason());
+            return;
+        }
+        String why = Problems.of(t, Step.CATCH_UP, outcome, problem);
+        if (!t.now.isBefore(wait.until())) {
+            giveUp(t, why);
+            return;
+        }
+        if (wait.why().isEmpty() && PlannedMove.isNews(t)) {
+            tell(t, EventCode.MOVE_WAITING, why);
+        }
+        t.s.catchUp =
+                Optional.of(
+                        new Wait(wait.reason(), wait.until(), t.now.plus(PAUSE), Optional.of(why)));
+    }
+
+    private static void giveUp(Turn t, String why) {
+        t.s.catchUp = Optional.empty();
+        if (PlannedMove.isNews(t)) {
+            tell(t, EventCode.STANDBY_BEHIND, why);
+        }
+        t.s.standbyBehind = true;
+        PlannedMove.postpone(t, Refusal.STANDBY_BEHIND);
+    }
+
+    /** This node is to stop: a check that runs changes nothing, so its result is not awaited. */
+    static void abandon(Turn t) {
+        t.s.catchUp = Optional.empty();
+        t.s.running = t.s.running.filter(running -> running.step() != Step.CATCH_UP);
+    }
+
+    /** Returns whether the move under way may still turn back. */
+    static boolean mayTurnBack(Turn t) {
+        return t.s.reasonBeforeMove.isPresent() && !t.s.stopAfterwards && t.rules.turnsBack();
+    }
+
+    /** Everything has stopped here, and the standby cannot take over in time. */
+    static void turnBack(Turn t, String why) {
+        tell(t, EventCode.STANDBY_BEHIND, why);
+        t.s.standbyBehind = true;
+        t.s.copyRetry = PlannedMove.Retry.NEVER;
+        t.s.killedForCopy = true;
+        t.s.quiesced = false;
+        t.s.stage = Stage.TURN_BACK;
+    }
+
+    /** The entry that withdraws the move. A restarted database does not wait for its standby. */
+    static LedgerEntry withdrawal(Turn t) {
+        return t.s.ledger
+                .orElseThrow()
+                .withAssigned(t.self(), t.s.reasonBeforeMove.orElseThrow(), false)
+                .withInSync(Set.of(t.self()));
+    }
+
+    private static void tell(Turn t, EventCode code, String why) {
+        t.tell(code, Map.of("node", t.self().value(), "to", t.peer().value(), "why", why));
+    }
+}
