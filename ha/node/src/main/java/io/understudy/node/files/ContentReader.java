@@ -1,10 +1,10 @@
 package io.understudy.node.files;
 
+import io.understudy.cluster.tls.NativeCrypto;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /** Reads files in chunks and computes their checksums. Not thread-safe. */
@@ -19,7 +19,7 @@ final class ContentReader {
 
     private final FileTree tree;
     private final ByteBuffer buffer = ByteBuffer.allocate(CHUNK_BYTES);
-    private final MessageDigest digest = newDigest();
+    private final MessageDigest digest = NativeCrypto.sha256();
 
     ContentReader(FileTree tree) {
         this.tree = tree;
@@ -42,14 +42,6 @@ final class ContentReader {
             }
         }
         return checksum(digest);
-    }
-
-    static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     static String checksum(MessageDigest digest) {

@@ -3,6 +3,8 @@ package io.understudy.node.files;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A file, directory or symbolic link of a replicated directory.
@@ -35,6 +37,13 @@ record FileEntry(
 
         /** Matches no file, so the file is read again. */
         static final Stamp UNKNOWN = new Stamp(0, 0);
+
+        /** A second write within the file system's time resolution leaves the times unchanged. */
+        static final Duration RESOLUTION = Duration.ofMillis(1100);
+
+        long changedMillis() {
+            return TimeUnit.NANOSECONDS.toMillis(changedNanos);
+        }
     }
 
     /** Returns whether a file has certainly not been written since {@code earlier} was taken. */

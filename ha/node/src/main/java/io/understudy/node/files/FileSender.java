@@ -74,6 +74,10 @@ final class FileSender implements Runnable {
         return wantedRound;
     }
 
+    private synchronized boolean isRequested() {
+        return wantedRound > status.round();
+    }
+
     /** Returns whether that round, or a later one, was complete by the deadline. */
     synchronized boolean awaitRound(long round, long deadline) throws InterruptedException {
         while (status.connected() && endedRound < round && !stopped) {
@@ -149,7 +153,8 @@ final class FileSender implements Runnable {
             long began = context.nanos().getAsLong();
             boolean full = began - fullDue >= 0;
             SendRound.Result result =
-                    new SendRound(directory.state(), current, context.wall()).run(full);
+                    new SendRound(directory.state(), current, context.wall(), isRequested())
+                            .run(full);
             long ended = context.nanos().getAsLong();
             if (full) {
                 fullDue = ended + FULL_ROUND_EVERY.toNanos();

@@ -8,7 +8,7 @@ import io.understudy.node.files.FileEntry.Attributes;
 import io.understudy.node.files.FileEntry.Stamp;
 import io.understudy.node.files.FileEntry.Type;
 import java.io.IOException;
-import java.nio.channels.SeekableByteChannel;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -112,10 +112,12 @@ final class FileTree {
         return directory;
     }
 
-    SeekableByteChannel openFile(String path) throws IOException {
+    FileChannel openFile(String path) throws IOException {
         try (SecureDirectoryStream<Path> parent = openDirectory(FileNames.parent(path))) {
-            return parent.newByteChannel(
-                    FileNames.lastName(path), Set.of(StandardOpenOption.READ, NOFOLLOW_LINKS));
+            return (FileChannel)
+                    parent.newByteChannel(
+                            FileNames.lastName(path),
+                            Set.of(StandardOpenOption.READ, NOFOLLOW_LINKS));
         }
     }
 

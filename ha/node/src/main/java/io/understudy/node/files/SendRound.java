@@ -12,7 +12,6 @@ import java.nio.file.NoSuchFileException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** One round on the active node: walks the tree and sends what the standby lacks. */
 final class SendRound {
@@ -20,10 +19,7 @@ final class SendRound {
     private static final int READ_ATTEMPTS = 3;
     private static final int CHUNKS_PER_FLUSH = 256;
 
-    /** A second write within the file system's time resolution would leave the times unchanged. */
-    private static final Duration TIME_RESOLUTION = Duration.ofMillis(1100);
-
-    /** Writes through mmap may change no time, so checksums are computed again after this long. */
+    /** Finds writes through a mapping that {@link MappedFiles} could not see. */
     private static final Duration RECHECK_AFTER = Duration.ofDays(1);
 
     /** Limits how much rechecking prolongs a round. */
@@ -43,18 +39,26 @@ final class SendRound {
     private final Clock wall;
     private final FileTree tree;
     private final ContentReader contents;
+    private final MappedFiles mapped;
+    private final boolean requested;
     private Optional<Phrase> skipped = Optional.empty();
     private long rechecked;
     private long emptyChunks;
     private boolean indexChanged;
 
-    SendRound(DirectoryState state, FileConnection connection, Clock wall) throws IOException {
+    /**
+     * @param requested whether a switchover or an operator waits for this round
+     */
+    SendRound(DirectoryState state, FileConnection connection, Clock wall, boolean requested)
+            throws IOException {
         state.requireMarker();
         this.state = state;
         this.connection = connection;
         this.wall = wall;
         this.tree = new FileTree(state.root());
         this.contents = new ContentReader(tree);
+        this.mapped = new MappedFiles(tree, wall);
+        this.requested = requested;
     }
 
     /**
@@ -143,6 +147,7 @@ final class SendRound {
         Optional<FileEntry> known = previous.filter(entry::isUnchangedSince);
         if (known.isPresent()
                 && remote.filter(known.get()::hasContentOf).isPresent()
+                && !mapped.mayHaveChanged(entry, requested)
                 && !isRecheckDue(known.get())) {
             sendAttributes(entry, remote.get());
             return Optional.of(known.get().withReplicated(true));
@@ -197,8 +202,8 @@ final class SendRound {
     private Optional<FileEntry> transfer(FileEntry entry, Optional<FileEntry> remote)
             throws IOException {
         long began = wall.millis();
-        long age = began - TimeUnit.NANOSECONDS.toMillis(entry.stamp().changedNanos());
-        boolean recent = Math.abs(age) < TIME_RESOLUTION.toMillis();
+        long age = began - entry.stamp().changedMillis();
+        boolean recent = Math.abs(age) < Stamp.RESOLUTION.toMillis() || !mapped.trackWrites(entry);
         FileEntry result = entry.withStamp(recent ? Stamp.UNKNOWN : entry.stamp());
         if (isFile(remote) && remote.get().attributes().size() == entry.attributes().size()) {
             String checksum = contents.read(entry, (chunk, length) -> connection.keepAlive());

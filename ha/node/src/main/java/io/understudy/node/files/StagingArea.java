@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.understudy.cluster.register.DurableFile;
+import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.process.PhrasedException;
 import io.understudy.host.thread.Pools;
@@ -45,7 +46,7 @@ final class StagingArea implements Closeable {
     private final FileConnection connection;
     private final FileStore store;
     private final byte[] chunk = new byte[ContentReader.CHUNK_BYTES];
-    private final MessageDigest digest = ContentReader.newDigest();
+    private final MessageDigest digest = NativeCrypto.sha256();
     private final List<FileChannel> unsynced = new ArrayList<>();
     private final ExecutorService syncers =
             Executors.newFixedThreadPool(SYNC_THREADS, Pools.named("understudy-files-sync"));

@@ -126,15 +126,47 @@ class ReplicatedFilesTest {
     }
 
     @Test
-    void findsAWriteThroughMmapWithinADay() throws Exception {
-        try (RandomAccessFile file = new RandomAccessFile(alpha.root.resolve("f").toFile(), "rw")) {
-            MappedByteBuffer mapped = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 8);
-            mapped.put(0, (byte) 1);
-            alpha.clockOffset = Duration.ofMinutes(1);
-            start(alpha, beta, 1);
-            mapped.put(1, (byte) 2);
-            alpha.clockOffset = Duration.ofDays(2);
+    void sendsAWriteThroughMmapThatChangesNoTime() throws Exception {
+        MappedByteBuffer mapped = map(alpha.root.resolve("f"));
+        mapped.put(0, (byte) 1);
+        alpha.clockOffset = Duration.ofMinutes(1);
+        start(alpha, beta, 1);
+        for (byte value = 2; value < 5; value++) {
+            // Lets the kernel's clock tick, as it has when a file is a minute old.
+            Thread.sleep(20);
+            mapped.put(1, value);
             change("");
+        }
+    }
+
+    @Test
+    void sendsAWriteThroughAMappingThatHasEndedOnTmpfs() throws Exception {
+        Path memory = Files.createTempDirectory(Path.of("/dev/shm"), "understudy-files");
+        try (TestNode active = new TestNode(memory, 0)) {
+            active.peerPort = beta.port();
+            active.clockOffset = Duration.ofMinutes(1);
+            sh(active.root, "truncate -s 8 f");
+            start(active, beta, 1);
+            Process writer = TestNode.java(MappedWriter.class, active.root + "/f").start();
+            assertEquals(0, writer.waitFor());
+            sync(active);
+            assertEquals(1, Files.readAllBytes(beta.root.resolve("f"))[0]);
+        } finally {
+            sh(directory, "rm -rf " + memory + " || rm -rf " + memory);
+        }
+    }
+
+    /** Reads before it writes, which changes no time on tmpfs. */
+    static final class MappedWriter {
+        public static void main(String[] arguments) throws IOException {
+            MappedByteBuffer mapped = map(Path.of(arguments[0]));
+            mapped.put(0, (byte) (mapped.get(0) + 1));
+        }
+    }
+
+    private static MappedByteBuffer map(Path path) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            return file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 8);
         }
     }
 

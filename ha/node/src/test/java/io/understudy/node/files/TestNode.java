@@ -136,7 +136,14 @@ final class TestNode implements AutoCloseable {
 
     /** Starts {@link #main} with a small heap. */
     static Process startProcess(Path data, int port, int peerPort, String role) throws IOException {
-        return new ProcessBuilder(
+        return java(TestNode.class, data.toString(), "" + port, "" + peerPort, role)
+                .redirectError(ProcessBuilder.Redirect.appendTo(Path.of(data + ".log").toFile()))
+                .start();
+    }
+
+    static ProcessBuilder java(Class<?> main, String... arguments) {
+        ProcessBuilder java =
+                new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx32m",
                         "-XX:+UseSerialGC",
@@ -144,13 +151,9 @@ final class TestNode implements AutoCloseable {
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        TestNode.class.getName(),
-                        data.toString(),
-                        "" + port,
-                        "" + peerPort,
-                        role)
-                .redirectError(ProcessBuilder.Redirect.appendTo(Path.of(data + ".log").toFile()))
-                .start();
+                        main.getName());
+        java.command().addAll(List.of(arguments));
+        return java;
     }
 
     static int freePort() throws IOException {
