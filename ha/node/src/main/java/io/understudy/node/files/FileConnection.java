@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** The connection between the two nodes for one directory, used by one thread on each side. */
@@ -44,7 +45,9 @@ final class FileConnection implements Closeable {
         /** With a path that could not be read; the standby keeps what it has. */
         SKIP,
         /** Ends a listing or a round. */
-        END
+        END,
+        /** Like FULL_ROUND, and makes this connection {@linkplain #isExtended extended}. */
+        EXTENDED_ROUND
     }
 
     private static final Message[] MESSAGES = Message.values();
@@ -56,6 +59,7 @@ final class FileConnection implements Closeable {
     private long lastKeepAlive;
     private volatile long lastProgress;
     private volatile boolean closed;
+    private boolean extended;
 
     /**
      * @param closer ends the connection, and any read or write that blocks on it
@@ -82,6 +86,88 @@ final class FileConnection implements Closeable {
         return out;
     }
 
+    /**
+     * Returns whether both sides use the additions to the protocol of release f481223b: the values
+     * of extended attributes follow each entry of a round, and the standby ends a round with the
+     * path of an entry whose attributes it could not store.
+     */
+    boolean isExtended() {
+        return extended;
+    }
+
+    /** Accepts the handshake. The keep-alive offers the additions; an older sender skips it. */
+    void accept() throws IOException {
+        write(Message.KEEP_ALIVE);
+        send(Message.OK);
+    }
+
+    /** Waits for {@link #accept}. */
+    void awaitAccepted() throws IOException {
+        in.mark(1);
+        extended = in.readUnsignedByte() == Message.KEEP_ALIVE.ordinal();
+        in.reset();
+        expect(Message.OK);
+    }
+
+    void beginRound(boolean full) throws IOException {
+        Message fullRound = extended ? Message.EXTENDED_ROUND : Message.FULL_ROUND;
+        send(full ? fullRound : Message.ROUND);
+    }
+
+    /** Waits for {@link #beginRound}, and returns whether the round is a full one. */
+    boolean awaitRound() throws IOException {
+        Message message = read();
+        extended |= message == Message.EXTENDED_ROUND;
+        return message != Message.ROUND;
+    }
+
+    /**
+     * Confirms that a round is on disk.
+     *
+     * @param lacking the path of an entry that lacks an attribute
+     */
+    void confirmRound(Optional<String> lacking) throws IOException {
+        write(Message.OK);
+        if (extended) {
+            out.writeBoolean(lacking.isPresent());
+            out.writeUTF(lacking.orElse(""));
+        }
+        out.flush();
+    }
+
+    /** Waits for {@link #confirmRound}, and returns its argument. */
+    Optional<String> awaitConfirmation() throws IOException {
+        expect(Message.OK);
+        if (!extended) {
+            return Optional.empty();
+        }
+        boolean lacking = in.readBoolean();
+        return Optional.of(in.readUTF()).filter(path -> lacking);
+    }
+
+    /** Returns an entry as the standby gets it: an older one gets a mode that needs no ACL. */
+    FileEntry asSent(FileEntry entry) {
+        FileEntry.Attributes own = entry.attributes();
+        return extended
+                ? entry
+                : entry.withAttributes(
+                        own.withAccess(
+                                own.extended().modeWithoutAny(own.mode()),
+                                ExtendedAttributes.NONE));
+    }
+
+    /** Buffers a line of the standby's listing. */
+    void writeListed(FileEntry entry) throws IOException {
+        write(Message.ENTRY);
+        (extended ? entry : entry.withExtended(ExtendedAttributes.NONE)).write(out);
+    }
+
+    /** Reads the entry that follows a message of a round. */
+    FileEntry readEntry() throws IOException {
+        return FileEntry.read(in)
+                .withExtended(extended ? ExtendedAttributes.read(in) : ExtendedAttributes.UNKNOWN);
+    }
+
     /** Buffers a message; its arguments follow through {@link #out}. */
     void write(Message message) throws IOException {
         out.writeByte(message.ordinal());
@@ -89,7 +175,10 @@ final class FileConnection implements Closeable {
 
     void write(Message message, FileEntry entry) throws IOException {
         write(message);
-        entry.write(out);
+        asSent(entry).write(out);
+        if (extended) {
+            entry.attributes().extended().write(out);
+        }
     }
 
     void write(Message message, String text) throws IOException {
@@ -120,7 +209,7 @@ final class FileConnection implements Closeable {
         }
     }
 
-    void expect(Message wanted) throws IOException {
+    private void expect(Message wanted) throws IOException {
         Message message = read();
         if (message != wanted) {
             throw new IOException("got " + message + " instead of " + wanted);

@@ -23,6 +23,12 @@ record FileEntry(
         long checkedMillis,
         boolean replicated) {
 
+    /**
+     * Separates the group from the checksum of the extended attributes. With both in one field, a
+     * release without extended attributes can read the index, and takes such an entry for changed.
+     */
+    private static final String AFTER_GROUP = "\0";
+
     enum Type {
         FILE,
         DIRECTORY,
@@ -30,7 +36,18 @@ record FileEntry(
     }
 
     /** What is copied besides the content. Size and time are 0 unless it is a file. */
-    record Attributes(long size, long modifiedNanos, int mode, String owner, String group) {}
+    record Attributes(
+            long size,
+            long modifiedNanos,
+            int mode,
+            String owner,
+            String group,
+            ExtendedAttributes extended) {
+
+        Attributes withAccess(int newMode, ExtendedAttributes newExtended) {
+            return new Attributes(size, modifiedNanos, newMode, owner, group, newExtended);
+        }
+    }
 
     /** Changes with every local write; means nothing on the other node. */
     record Stamp(long inode, long changedNanos) {
@@ -46,11 +63,16 @@ record FileEntry(
         }
     }
 
-    /** Returns whether a file has certainly not been written since {@code earlier} was taken. */
+    /**
+     * Returns whether a file has certainly not been written since {@code earlier} was taken. The
+     * extended attributes may differ: an account was renamed, or the index is an earlier release's.
+     */
     boolean isUnchangedSince(FileEntry earlier) {
         return type == earlier.type
                 && stamp.equals(earlier.stamp)
-                && attributes.equals(earlier.attributes);
+                && attributes.equals(
+                        earlier.attributes.withAccess(
+                                earlier.attributes.mode(), attributes.extended()));
     }
 
     boolean hasContentOf(FileEntry other) {
@@ -59,6 +81,18 @@ record FileEntry(
 
     FileEntry withContent(String newContent, long checkedAt) {
         return new FileEntry(path, type, attributes, stamp, newContent, checkedAt, replicated);
+    }
+
+    FileEntry withContentOf(FileEntry other) {
+        return withContent(other.content, other.checkedMillis);
+    }
+
+    FileEntry withAttributes(Attributes value) {
+        return new FileEntry(path, type, value, stamp, content, checkedMillis, replicated);
+    }
+
+    FileEntry withExtended(ExtendedAttributes extended) {
+        return withAttributes(attributes.withAccess(attributes.mode(), extended));
     }
 
     FileEntry withStamp(Stamp newStamp) {
@@ -76,7 +110,8 @@ record FileEntry(
         out.writeLong(attributes.modifiedNanos());
         out.writeShort(attributes.mode());
         out.writeUTF(attributes.owner());
-        out.writeUTF(attributes.group());
+        String extended = attributes.extended().checksum();
+        out.writeUTF(attributes.group() + (extended.isEmpty() ? "" : AFTER_GROUP + extended));
         out.writeLong(stamp.inode());
         out.writeLong(stamp.changedNanos());
         out.writeUTF(content);
@@ -93,15 +128,27 @@ record FileEntry(
         return new FileEntry(
                 path,
                 Type.values()[type],
-                new Attributes(
-                        in.readLong(),
-                        in.readLong(),
-                        in.readUnsignedShort(),
-                        in.readUTF(),
-                        in.readUTF()),
+                readAttributes(in),
                 new Stamp(in.readLong(), in.readLong()),
                 in.readUTF(),
                 in.readLong(),
                 in.readBoolean());
+    }
+
+    private static Attributes readAttributes(DataInput in) throws IOException {
+        long size = in.readLong();
+        long modifiedNanos = in.readLong();
+        int mode = in.readUnsignedShort();
+        String owner = in.readUTF();
+        String[] group = in.readUTF().split(AFTER_GROUP, 2);
+        return new Attributes(
+                size,
+                modifiedNanos,
+                mode,
+                owner,
+                group[0],
+                group.length == 1
+                        ? ExtendedAttributes.NONE
+                        : ExtendedAttributes.ofChecksum(group[1]));
     }
 }

@@ -52,10 +52,9 @@ final class FileReceiver {
         }
         try {
             directory.state().open();
-            incoming.send(Message.OK);
+            incoming.accept();
             while (true) {
                 receiveRound(handshake, incoming);
-                problem = Optional.empty();
             }
         } catch (EOFException | SocketException | SocketTimeoutException | SSLException ended) {
             throw ended;
@@ -69,14 +68,18 @@ final class FileReceiver {
     }
 
     private void receiveRound(Handshake handshake, FileConnection incoming) throws IOException {
-        boolean full = incoming.read() == Message.FULL_ROUND;
+        boolean full = incoming.awaitRound();
         ReceiveRound round =
                 new ReceiveRound(directory.state(), incoming, context.wall(), writeLock);
         if (full) {
             round.sendListing(handshake.origin());
         }
-        round.receive(full, context.setAside());
-        incoming.send(Message.OK);
+        Optional<AttributeStore.Failure> failure = round.receive(full, context.setAside());
+        // Only a full round, with which every connection begins, shows that all is well.
+        if (full || failure.isPresent()) {
+            problem = failure.map(AttributeStore.Failure::reason);
+        }
+        incoming.confirmRound(failure.map(AttributeStore.Failure::path));
     }
 
     private void report(Exception e, FileConnection incoming) throws IOException {

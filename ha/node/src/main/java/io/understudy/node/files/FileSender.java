@@ -3,7 +3,6 @@ package io.understudy.node.files;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.process.PhrasedException;
-import io.understudy.node.files.FileConnection.Message;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
@@ -139,7 +138,7 @@ final class FileSender implements Runnable {
             new Handshake(context.instance().value(), directory.path(), epoch, origin)
                     .write(current.out());
             current.out().flush();
-            current.expect(Message.OK);
+            current.awaitAccepted();
             update(true, status.problem());
             sendRounds(current);
         }
@@ -148,18 +147,26 @@ final class FileSender implements Runnable {
     private void sendRounds(FileConnection current) throws IOException, InterruptedException {
         long fullDue = context.nanos().getAsLong();
         boolean previousSkipped = false;
+        Optional<String> lacking = Optional.empty();
         while (!stopped) {
             long round = directory.rounds().incrementAndGet();
             long began = context.nanos().getAsLong();
             boolean full = began - fullDue >= 0;
             SendRound.Result result =
                     new SendRound(directory.state(), current, context.wall(), isRequested())
-                            .run(full);
+                            .run(full, lacking);
             long ended = context.nanos().getAsLong();
             if (full) {
                 fullDue = ended + FULL_ROUND_EVERY.toNanos();
             }
             retry = FIRST_RETRY;
+            boolean repaired = !full && lacking.isPresent() && !lacking.equals(result.lacking());
+            lacking = result.lacking();
+            if (repaired) {
+                // The standby names only one entry; a full round repairs the others.
+                fullDue = ended;
+                continue;
+            }
             ended(round, began, result, previousSkipped);
             previousSkipped = result.skipped().isPresent();
             pause(pauseAfter(Duration.ofNanos(ended - began)), true);
@@ -187,7 +194,7 @@ final class FileSender implements Runnable {
                             round,
                             OptionalLong.of(began),
                             result.entries(),
-                            Optional.empty());
+                            result.warning());
             notifyAll();
         } else {
             // A file that is being written is usually done by the next round.

@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,17 +37,25 @@ final class FileTree {
     private static final String STAT = "unix:mode,size,lastModifiedTime,ctime,ino,uid,gid";
     private static final int TYPE_BITS = 0xf000;
     private static final int MODE_BITS = 0x0fff;
+    private static final int OWNER_ALL = 0x01c0;
     private static final Map<Integer, Type> TYPES =
             Map.of(0x8000, Type.FILE, 0x4000, Type.DIRECTORY, 0xa000, Type.LINK);
 
     private final Path root;
+    private final AttributeStore extended;
     private final Map<Object, String> userNames = new HashMap<>();
     private final Map<Object, String> groupNames = new HashMap<>();
     private final Map<String, UserPrincipal> users = new HashMap<>();
     private final Map<String, GroupPrincipal> groups = new HashMap<>();
 
-    FileTree(Path root) throws IOException {
+    /** What was last changed before this time cannot be changing in this round. */
+    private final long settledNanos;
+
+    FileTree(Path root, Clock wall) throws IOException {
+        this.settledNanos =
+                TimeUnit.MILLISECONDS.toNanos(wall.millis() - Stamp.RESOLUTION.toMillis());
         this.root = root.toRealPath();
+        this.extended = new AttributeStore(FileNames.encode(this.root));
     }
 
     Path resolve(String path) {
@@ -63,6 +72,7 @@ final class FileTree {
     }
 
     private Optional<FileEntry> read(String path, Path file) throws IOException {
+        ExtendedAttributes before = extended.read(path);
         Map<String, Object> stat = Files.readAttributes(file, STAT, NOFOLLOW_LINKS);
         int mode = (Integer) stat.get("mode");
         Type type = TYPES.get(mode & TYPE_BITS);
@@ -70,13 +80,20 @@ final class FileTree {
             return Optional.empty();
         }
         boolean regular = type == Type.FILE;
+        // If the mode's group bits are a mask, they must not be sent without their ACL.
+        boolean mayBeNew = nanos(stat.get("ctime")) > settledNanos;
+        ExtendedAttributes after = mayBeNew ? extended.read(path) : before;
+        if (!after.equals(before)) {
+            mode = Acl.ownerOnly(mode);
+        }
         Attributes attributes =
                 new Attributes(
                         regular ? (Long) stat.get("size") : 0,
                         regular ? nanos(stat.get("lastModifiedTime")) : 0,
                         mode & MODE_BITS,
                         name(userNames, stat.get("uid"), file, "posix:owner"),
-                        name(groupNames, stat.get("gid"), file, "posix:group"));
+                        name(groupNames, stat.get("gid"), file, "posix:group"),
+                        after);
         Stamp stamp =
                 regular
                         ? new Stamp((Long) stat.get("ino"), nanos(stat.get("ctime")))
@@ -129,22 +146,42 @@ final class FileTree {
         }
     }
 
-    /** Gives the file at {@code path} the owner, mode and time of {@code entry}. */
+    /**
+     * Gives the file at {@code path} the owner, mode, time and extended attributes of {@code
+     * entry}.
+     */
     void setAttributes(String path, FileEntry entry) throws IOException {
         Path file = resolve(path);
         Attributes wanted = entry.attributes();
         PosixFileAttributeView view =
                 Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS);
         lookUp(entry);
+        boolean hasMode = entry.type() != Type.LINK;
+        boolean hasExtended = extended.mustWrite(path, entry);
+        if (hasExtended && hasMode) {
+            // No mixture of the old and the new owner, ACL and mode may admit anybody.
+            Files.setAttribute(file, "unix:mode", OWNER_ALL, NOFOLLOW_LINKS);
+        }
         view.setOwner(users.get(wanted.owner()));
         view.setGroup(groups.get(wanted.group()));
         if (entry.type() == Type.FILE) {
             view.setTimes(FileTime.from(wanted.modifiedNanos(), TimeUnit.NANOSECONDS), null, null);
         }
-        if (entry.type() != Type.LINK) {
-            // After the owner, whose change clears the setuid bit.
-            Files.setAttribute(file, "unix:mode", wanted.mode(), NOFOLLOW_LINKS);
+        // After the owner, whose change clears the capabilities and the setuid bit.
+        int mode = hasExtended ? extended.write(path, entry) : wanted.mode();
+        if (hasMode) {
+            Files.setAttribute(file, "unix:mode", mode, NOFOLLOW_LINKS);
         }
+    }
+
+    /** Returns the first entry that {@link #setAttributes} could not give all its attributes. */
+    Optional<AttributeStore.Failure> firstAttributeFailure() {
+        return extended.firstFailure();
+    }
+
+    /** Returns whether a file has other names, which a change in place would affect too. */
+    boolean hasHardLinks(String path) throws IOException {
+        return (Integer) Files.getAttribute(resolve(path), "unix:nlink", NOFOLLOW_LINKS) > 1;
     }
 
     private void lookUp(FileEntry entry) throws IOException {

@@ -27,6 +27,7 @@ final class ReceiveRound {
     private final FileTree tree;
     private final RemovedFiles removed;
     private final List<Update> batch = new ArrayList<>();
+    private long batchBytes;
 
     /**
      * @param writeLock held for each change of the tree
@@ -38,7 +39,7 @@ final class ReceiveRound {
         this.connection = connection;
         this.wall = wall;
         this.writeLock = writeLock;
-        this.tree = new FileTree(state.root());
+        this.tree = new FileTree(state.root(), wall);
         this.removed = new RemovedFiles(tree, wall.instant());
     }
 
@@ -59,11 +60,13 @@ final class ReceiveRound {
      *
      * @param full whether it began with a listing
      * @param setAside is told the directory if anything was set aside, also if the round fails
+     * @return the first entry that lacks an attribute
      */
-    void receive(boolean full, Consumer<String> setAside) throws IOException {
+    Optional<AttributeStore.Failure> receive(boolean full, Consumer<String> setAside)
+            throws IOException {
         Message first = connection.read();
         if (first == Message.END && !full) {
-            return;
+            return Optional.empty();
         }
         try (StagingArea staging = new StagingArea(tree, connection);
                 IndexWriter received = new IndexWriter(state.received());
@@ -71,13 +74,16 @@ final class ReceiveRound {
                         new TreeUpdater(state, tree, connection, writeLock, removed, staging)) {
             for (Message message = first; message != Message.END; message = connection.read()) {
                 stage(message, staging, received);
-                if (batch.size() >= BATCH_SIZE || staging.isFull()) {
+                if (batch.size() >= BATCH_SIZE
+                        || batchBytes >= ExtendedAttributes.MOST_BYTES
+                        || staging.isFull()) {
                     applyBatch(staging, received, updater);
                 }
             }
             applyBatch(staging, received, updater);
             updater.finish();
             Files.delete(state.received());
+            return tree.firstAttributeFailure();
         } finally {
             removed.setAsideDirectory().ifPresent(setAside);
         }
@@ -110,7 +116,8 @@ final class ReceiveRound {
     }
 
     private FileEntry readEntry() throws IOException {
-        FileEntry entry = FileEntry.read(connection.in());
+        FileEntry entry = connection.readEntry();
+        batchBytes += entry.attributes().extended().bytes();
         String path = "/" + entry.path() + "/";
         if (path.contains("/../")
                 || path.contains("/./")
@@ -135,6 +142,7 @@ final class ReceiveRound {
             update.apply(updater);
         }
         batch.clear();
+        batchBytes = 0;
         connection.keepAlive();
     }
 }

@@ -31,8 +31,14 @@ final class SendRound {
     /**
      * @param entries how many files, links and directories the tree has
      * @param skipped why the round is incomplete; empty if it is complete
+     * @param warning what an older standby cannot store
+     * @param lacking the path of an entry whose attributes the standby could not store
      */
-    record Result(long entries, Optional<Phrase> skipped) {}
+    record Result(
+            long entries,
+            Optional<Phrase> skipped,
+            Optional<Phrase> warning,
+            Optional<String> lacking) {}
 
     private final DirectoryState state;
     private final FileConnection connection;
@@ -42,6 +48,8 @@ final class SendRound {
     private final MappedFiles mapped;
     private final boolean requested;
     private Optional<Phrase> skipped = Optional.empty();
+    private Optional<Phrase> warning = Optional.empty();
+    private Optional<String> retry = Optional.empty();
     private long rechecked;
     private long emptyChunks;
     private boolean indexChanged;
@@ -55,7 +63,7 @@ final class SendRound {
         this.state = state;
         this.connection = connection;
         this.wall = wall;
-        this.tree = new FileTree(state.root());
+        this.tree = new FileTree(state.root(), wall);
         this.contents = new ContentReader(tree);
         this.mapped = new MappedFiles(tree, wall);
         this.requested = requested;
@@ -65,9 +73,11 @@ final class SendRound {
      * Returns when the standby has stored the round.
      *
      * @param full whether to compare with the standby's tree instead of the previous round
+     * @param lacking the previous round's {@link Result#lacking}, whose attributes are sent again
      */
-    Result run(boolean full) throws IOException {
-        connection.send(full ? Message.FULL_ROUND : Message.ROUND);
+    Result run(boolean full, Optional<String> lacking) throws IOException {
+        retry = lacking;
+        connection.beginRound(full);
         if (full) {
             receiveListing();
             RemovedFiles.expire(tree, wall.instant(), connection);
@@ -80,12 +90,12 @@ final class SendRound {
             // A tree that was unmounted during the walk looks empty.
             state.requireMarker();
             connection.send(Message.END);
-            connection.expect(Message.OK);
+            Optional<String> stillLacking = connection.awaitConfirmation();
             if (indexChanged) {
                 next.replace(state.index());
                 Files.deleteIfExists(state.received());
             }
-            return new Result(entries, skipped);
+            return new Result(entries, skipped, warning, stillLacking);
         } finally {
             Files.deleteIfExists(state.nextIndex());
             Files.deleteIfExists(state.scratch());
@@ -111,6 +121,9 @@ final class SendRound {
             String path = found.get().path();
             while (standby.hasBefore(path)) {
                 delete(standby.next());
+            }
+            if (warning.isEmpty() && !connection.asSent(found.get()).equals(found.get())) {
+                warning = Optional.of(Phrase.of("heard.files-old-standby", tree.display(path)));
             }
             Optional<FileEntry> previous = own.find(path);
             Optional<FileEntry> stored = replicate(found.get(), previous, standby.find(path));
@@ -150,7 +163,7 @@ final class SendRound {
                 && !mapped.mayHaveChanged(entry, requested)
                 && !isRecheckDue(known.get())) {
             sendAttributes(entry, remote.get());
-            return Optional.of(known.get().withReplicated(true));
+            return Optional.of(entry.withContentOf(known.get()).withReplicated(true));
         }
         return replicateFile(entry, remote);
     }
@@ -257,7 +270,11 @@ final class SendRound {
     }
 
     private void sendAttributes(FileEntry entry, FileEntry remote) throws IOException {
-        if (!entry.attributes().equals(remote.attributes())) {
+        // The index has the entry as it is here, and a listing has it as it was sent.
+        boolean equal =
+                entry.attributes().equals(remote.attributes())
+                        || connection.asSent(entry).attributes().equals(remote.attributes());
+        if (!equal || retry.filter(entry.path()::equals).isPresent()) {
             connection.write(Message.ATTRIBUTES, entry);
         }
     }

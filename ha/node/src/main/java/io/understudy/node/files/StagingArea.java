@@ -85,14 +85,7 @@ final class StagingArea implements Closeable {
 
     /** Receives a file's content; empty if the sender discards it. */
     Optional<Staged> receive(FileEntry entry, long nowMillis) throws IOException {
-        if (entry.attributes().size() + RESERVE_BYTES > store.getUsableSpace()) {
-            throw new PhrasedException(
-                    Phrase.of(
-                            "heard.files-no-space",
-                            tree.display(entry.path()),
-                            RESERVE_BYTES >> 20,
-                            tree.display(RemovedFiles.DELETED)));
-        }
+        requireRoom(entry.path(), entry.attributes().size());
         String path = nextPath();
         FileChannel file = FileChannel.open(tree.resolve(path), CREATE_NEW, WRITE);
         unsynced.add(file);
@@ -109,6 +102,31 @@ final class StagingArea implements Closeable {
         }
         tree.setAttributes(path, entry);
         return Optional.of(new Staged(entry.withContent(actual, nowMillis), path));
+    }
+
+    /** Copies the content of a file of the tree, and returns the path of the copy. */
+    String copy(String path) throws IOException {
+        String copy = nextPath();
+        try (FileChannel source = tree.openFile(path);
+                FileChannel target = FileChannel.open(tree.resolve(copy), CREATE_NEW, WRITE)) {
+            requireRoom(path, source.size());
+            while (source.transferTo(target.position(), UNSYNCED_BYTES, target) > 0) {
+                target.force(false);
+                connection.keepAlive();
+            }
+        }
+        return copy;
+    }
+
+    private void requireRoom(String path, long bytes) throws IOException {
+        if (bytes + RESERVE_BYTES > store.getUsableSpace()) {
+            throw new PhrasedException(
+                    Phrase.of(
+                            "heard.files-no-space",
+                            tree.display(path),
+                            RESERVE_BYTES >> 20,
+                            tree.display(RemovedFiles.DELETED)));
+        }
     }
 
     private String copyChunks(FileChannel file) throws IOException {

@@ -1,6 +1,5 @@
 package io.understudy.node.files;
 
-import io.understudy.node.files.FileConnection.Message;
 import io.understudy.node.files.FileEntry.Type;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ record StandbyListing(DirectoryState state, FileTree tree, FileConnection connec
                                 || isReplicated(entry, received.find(entry.path()));
                 FileEntry listed = entry.withReplicated(sameOrigin && replicated);
                 next.add(listed);
-                connection.write(Message.ENTRY, listed);
+                connection.writeListed(listed);
             }
             state.requireMarker();
             next.replace(state.index());
@@ -50,7 +49,7 @@ record StandbyListing(DirectoryState state, FileTree tree, FileConnection connec
         }
         Optional<FileEntry> unchanged = previous.filter(entry::isUnchangedSince);
         return unchanged.isPresent()
-                ? unchanged.get()
+                ? entry.withContentOf(unchanged.get())
                 : entry.withContent(
                         contents.read(entry, (chunk, length) -> connection.keepAlive()),
                         wall.millis());

@@ -2,6 +2,7 @@ package io.understudy.node.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.process.PhrasedException;
 import io.understudy.node.files.FileEntry.Type;
@@ -91,17 +92,32 @@ final class TreeUpdater implements Closeable {
 
     void setAttributes(FileEntry entry) throws IOException {
         String path = entry.path();
+        FileEntry previous = requireAsIndexed(path);
+        if (entry.type() == Type.FILE && tree.hasHardLinks(path)) {
+            String copy = staging.copy(path);
+            tree.setAttributes(copy, entry);
+            DurableFile.syncDirectory(tree.resolve(copy));
+            change(path, () -> tree.rename(copy, path));
+        } else {
+            change(
+                    path,
+                    () -> {
+                        tree.openDirectory(FileNames.parent(path)).close();
+                        tree.setAttributes(path, entry);
+                    });
+            if (entry.type() != Type.LINK) {
+                unsynced.add(tree.resolve(path));
+            }
+        }
+        record(entry.withContentOf(previous));
+    }
+
+    private FileEntry requireAsIndexed(String path) throws IOException {
         Optional<FileEntry> previous = advanceTo(path);
         if (previous.isEmpty() || !isAsIndexed(path, previous.get())) {
             throw changedHere(path);
         }
-        change(
-                path,
-                () -> {
-                    tree.openDirectory(FileNames.parent(path)).close();
-                    tree.setAttributes(path, entry);
-                });
-        record(entry.withContent(previous.get().content(), previous.get().checkedMillis()));
+        return previous.get();
     }
 
     /** Notes a deletion for {@link #finish}. */
@@ -220,7 +236,7 @@ final class TreeUpdater implements Closeable {
 
     private void record(FileEntry entry) throws IOException {
         FileEntry stored = tree.stat(entry.path()).orElseThrow(() -> changedHere(entry.path()));
-        next.add(stored.withContent(entry.content(), entry.checkedMillis()).withReplicated(true));
+        next.add(stored.withContentOf(entry).withReplicated(true));
     }
 
     private interface Change {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.lease.Epoch;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -17,74 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes in one process; find and sha256sum compare their trees. */
-class ReplicatedFilesTest {
-
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-
-    @TempDir Path directory;
-
-    private TestNode alpha;
-    private TestNode beta;
-
-    @BeforeEach
-    void connect() throws IOException {
-        alpha = new TestNode(directory.resolve("alpha"), 0);
-        beta = new TestNode(directory.resolve("beta"), 0);
-        alpha.peerPort = beta.port();
-        beta.peerPort = alpha.port();
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        alpha.close();
-        beta.close();
-        sh(directory, "chmod -R u+rwX .; for i in 1 2 3; do rm -rf alpha beta && break; done");
-    }
-
-    private static void start(TestNode active, TestNode standby, long epoch) throws Exception {
-        standby.files.follow(new Epoch(epoch));
-        active.files.prepareTakeover(epoch == 1);
-        active.files.serve(new Epoch(epoch));
-        sync(active);
-    }
-
-    private static void sync(TestNode active) throws Exception {
-        await(active, () -> active.files.flush(LIMIT));
-    }
-
-    private static void await(TestNode node, Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.call()) {
-            assertTrue(System.nanoTime() < deadline, () -> facts(node).toString());
-            Thread.sleep(10);
-        }
-    }
-
-    private static DirectoryFacts facts(TestNode node) {
-        return node.files.facts().get(0);
-    }
-
-    private void awaitProblem(TestNode node, String words) throws Exception {
-        await(
-                node,
-                () -> {
-                    alpha.files.requestRounds();
-                    return facts(node).problem().orElse("").contains(words);
-                });
-    }
-
-    private void change(String script) throws Exception {
-        sh(alpha.root, script);
-        sync(alpha);
-        Trees.assertEqual(alpha.root, beta.root);
-    }
+class ReplicatedFilesTest extends FilePair {
 
     @Test
     void copiesContentsModesTimesAndLinks() throws Exception {

@@ -1,5 +1,7 @@
 package io.understudy.node.files;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
@@ -154,6 +156,13 @@ final class TestNode implements AutoCloseable {
                         main.getName());
         java.command().addAll(List.of(arguments));
         return java;
+    }
+
+    /** Returns when the standby of a process has all its files. */
+    static void sync(Process active) throws IOException {
+        active.getOutputStream().write('\n');
+        active.getOutputStream().flush();
+        assertEquals("synced", active.inputReader().readLine());
     }
 
     static int freePort() throws IOException {

@@ -1,0 +1,42 @@
+package io.understudy.host.file;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.sun.jna.Library;
+import com.sun.jna.Native;
+import com.sun.jna.NativeLong;
+import com.sun.jna.Pointer;
+import com.sun.jna.ptr.PointerByReference;
+
+/** The functions of the C library that this package calls; see their manual pages. */
+interface Libc extends Library {
+
+    Libc C = Native.load("c", Libc.class);
+
+    NativeLong llistxattr(byte[] path, byte[] list, NativeLong size);
+
+    NativeLong lgetxattr(byte[] path, byte[] name, byte[] value, NativeLong size);
+
+    int lsetxattr(byte[] path, byte[] name, byte[] value, NativeLong size, int flags);
+
+    int lremovexattr(byte[] path, byte[] name);
+
+    int getpwuid_r(
+            int id, Pointer entry, Pointer buffer, NativeLong size, PointerByReference found);
+
+    int getgrgid_r(
+            int id, Pointer entry, Pointer buffer, NativeLong size, PointerByReference found);
+
+    int getpwnam_r(
+            byte[] name, Pointer entry, Pointer buffer, NativeLong size, PointerByReference found);
+
+    int getgrnam_r(
+            byte[] name, Pointer entry, Pointer buffer, NativeLong size, PointerByReference found);
+
+    String strerror(int number);
+
+    /** Converts a string with one character for each byte. */
+    static byte[] terminated(String bytes) {
+        return (bytes + '\0').getBytes(ISO_8859_1);
+    }
+}
