@@ -6,6 +6,7 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +25,8 @@ class DirectoryFactsTest {
             Long lagSeconds, boolean connected, boolean stays, boolean rejoins) {
         DatabaseFacts replica =
                 new DirectoryFacts(
-                                new DirectoryConfiguration("/var/www", Duration.ofSeconds(30)),
+                                new DirectoryConfiguration(
+                                        "/var/www", Duration.ofSeconds(30), List.of()),
                                 DatabaseRole.PRIMARY,
                                 connected,
                                 1,

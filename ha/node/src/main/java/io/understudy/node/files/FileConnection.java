@@ -46,8 +46,16 @@ final class FileConnection implements Closeable {
         SKIP,
         /** Ends a listing or a round. */
         END,
-        /** Like FULL_ROUND, and makes this connection {@linkplain #isExtended extended}. */
-        EXTENDED_ROUND
+        /**
+         * Like FULL_ROUND, with the exclusions. It makes this connection {@linkplain #isExtended
+         * extended}.
+         */
+        EXTENDED_ROUND,
+        /**
+         * With an entry, the size and checksum of what the standby has, and the rest as in FILE.
+         * Unless that is discarded, the checksum of the whole file follows.
+         */
+        APPEND
     }
 
     private static final Message[] MESSAGES = Message.values();
@@ -109,16 +117,24 @@ final class FileConnection implements Closeable {
         expect(Message.OK);
     }
 
-    void beginRound(boolean full) throws IOException {
-        Message fullRound = extended ? Message.EXTENDED_ROUND : Message.FULL_ROUND;
-        send(full ? fullRound : Message.ROUND);
+    void beginRound(boolean full, Exclusions exclusions) throws IOException {
+        if (full && extended) {
+            write(Message.EXTENDED_ROUND);
+            exclusions.write(out);
+        } else {
+            write(full ? Message.FULL_ROUND : Message.ROUND);
+        }
+        out.flush();
     }
 
-    /** Waits for {@link #beginRound}, and returns whether the round is a full one. */
-    boolean awaitRound() throws IOException {
+    /** Waits for {@link #beginRound}, and returns the exclusions if the round is a full one. */
+    Optional<Exclusions> awaitRound() throws IOException {
         Message message = read();
-        extended |= message == Message.EXTENDED_ROUND;
-        return message != Message.ROUND;
+        if (message == Message.EXTENDED_ROUND) {
+            extended = true;
+            return Optional.of(Exclusions.read(in));
+        }
+        return message == Message.FULL_ROUND ? Optional.of(Exclusions.NONE) : Optional.empty();
     }
 
     /**

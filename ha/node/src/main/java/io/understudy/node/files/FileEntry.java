@@ -44,6 +44,10 @@ record FileEntry(
             String group,
             ExtendedAttributes extended) {
 
+        Attributes withExtent(long newSize, long newModifiedNanos) {
+            return new Attributes(newSize, newModifiedNanos, mode, owner, group, extended);
+        }
+
         Attributes withAccess(int newMode, ExtendedAttributes newExtended) {
             return new Attributes(size, modifiedNanos, newMode, owner, group, newExtended);
         }
@@ -75,6 +79,19 @@ record FileEntry(
                                 earlier.attributes.mode(), attributes.extended()));
     }
 
+    boolean hasInodeOf(FileEntry other) {
+        return type == other.type && stamp.inode() == other.stamp.inode();
+    }
+
+    /** Returns whether owner, group, mode and extended attributes are equal. */
+    boolean hasAccessOf(FileEntry other) {
+        return attributes.withExtent(0, 0).equals(other.attributes.withExtent(0, 0));
+    }
+
+    boolean isSameFile(FileEntry other) {
+        return hasInodeOf(other) && hasAccessOf(other);
+    }
+
     boolean hasContentOf(FileEntry other) {
         return type == other.type && content.equals(other.content);
     }
@@ -89,6 +106,10 @@ record FileEntry(
 
     FileEntry withAttributes(Attributes value) {
         return new FileEntry(path, type, value, stamp, content, checkedMillis, replicated);
+    }
+
+    FileEntry withSize(long size) {
+        return withAttributes(attributes.withExtent(size, attributes.modifiedNanos()));
     }
 
     FileEntry withExtended(ExtendedAttributes extended) {

@@ -68,11 +68,12 @@ final class FileReceiver {
     }
 
     private void receiveRound(Handshake handshake, FileConnection incoming) throws IOException {
-        boolean full = incoming.awaitRound();
+        Optional<Exclusions> exclusions = incoming.awaitRound();
+        boolean full = exclusions.isPresent();
         ReceiveRound round =
                 new ReceiveRound(directory.state(), incoming, context.wall(), writeLock);
         if (full) {
-            round.sendListing(handshake.origin());
+            round.sendListing(handshake.origin(), exclusions.get());
         }
         Optional<AttributeStore.Failure> failure = round.receive(full, context.setAside());
         // Only a full round, with which every connection begins, shows that all is well.

@@ -147,13 +147,21 @@ final class FileSender implements Runnable {
     private void sendRounds(FileConnection current) throws IOException, InterruptedException {
         long fullDue = context.nanos().getAsLong();
         boolean previousSkipped = false;
+        Exclusions exclusions = Exclusions.NONE;
         Optional<String> lacking = Optional.empty();
         while (!stopped) {
             long round = directory.rounds().incrementAndGet();
             long began = context.nanos().getAsLong();
-            boolean full = began - fullDue >= 0;
+            Exclusions before = exclusions;
+            exclusions = directory.exclusions();
+            boolean full = began - fullDue >= 0 || !exclusions.equals(before);
             SendRound.Result result =
-                    new SendRound(directory.state(), current, context.wall(), isRequested())
+                    new SendRound(
+                                    directory.state(),
+                                    current,
+                                    context.wall(),
+                                    exclusions,
+                                    isRequested())
                             .run(full, lacking);
             long ended = context.nanos().getAsLong();
             if (full) {

@@ -130,11 +130,18 @@ final class FileTree {
     }
 
     FileChannel openFile(String path) throws IOException {
+        return openFile(path, StandardOpenOption.READ);
+    }
+
+    FileChannel openToAppend(String path) throws IOException {
+        FileChannel file = openFile(path, StandardOpenOption.WRITE);
+        return file.position(file.size());
+    }
+
+    private FileChannel openFile(String path, StandardOpenOption access) throws IOException {
         try (SecureDirectoryStream<Path> parent = openDirectory(FileNames.parent(path))) {
             return (FileChannel)
-                    parent.newByteChannel(
-                            FileNames.lastName(path),
-                            Set.of(StandardOpenOption.READ, NOFOLLOW_LINKS));
+                    parent.newByteChannel(FileNames.lastName(path), Set.of(access, NOFOLLOW_LINKS));
         }
     }
 

@@ -44,11 +44,11 @@ final class ReceiveRound {
     }
 
     /** Sends this tree's entries, with which a full round begins. */
-    void sendListing(String senderOrigin) throws IOException {
+    void sendListing(String senderOrigin, Exclusions exclusions) throws IOException {
         boolean sameOrigin = state.open().equals(senderOrigin);
         StagingArea.clear(tree);
         RemovedFiles.expire(tree, wall.instant(), connection);
-        new StandbyListing(state, tree, connection, wall).send(sameOrigin);
+        new StandbyListing(state, tree, connection, wall).send(sameOrigin, exclusions);
         if (!sameOrigin) {
             state.setOrigin(senderOrigin);
         }
@@ -99,6 +99,7 @@ final class ReceiveRound {
                     install(file.get(), received);
                 }
             }
+            case APPEND -> stageRest(staging, received);
             case ATTRIBUTES -> {
                 FileEntry entry = readEntry();
                 batch.add(updater -> updater.setAttributes(entry));
@@ -112,6 +113,18 @@ final class ReceiveRound {
                 batch.add(updater -> updater.skip(path));
             }
             default -> throw new IOException("got " + message + " within a round");
+        }
+    }
+
+    private void stageRest(StagingArea staging, IndexWriter received) throws IOException {
+        FileEntry entry = readEntry();
+        long start = connection.in().readLong();
+        String beginning = connection.in().readUTF();
+        Optional<Staged> rest = staging.receiveContent(entry, entry.attributes().size() - start);
+        if (rest.isPresent()) {
+            FileEntry whole = entry.withContent(connection.in().readUTF(), wall.millis());
+            received.add(whole.withReplicated(true));
+            batch.add(updater -> updater.append(whole, beginning, rest.get().path()));
         }
     }
 

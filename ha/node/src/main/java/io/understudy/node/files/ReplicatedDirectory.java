@@ -54,6 +54,10 @@ final class ReplicatedDirectory {
         return configuration.maxLag();
     }
 
+    Exclusions exclusions() {
+        return new Exclusions(configuration.exclude());
+    }
+
     DirectoryState state() {
         return state;
     }

@@ -17,7 +17,6 @@ import java.util.Optional;
 final class SendRound {
 
     private static final int READ_ATTEMPTS = 3;
-    private static final int CHUNKS_PER_FLUSH = 256;
 
     /** Finds writes through a mapping that {@link MappedFiles} could not see. */
     private static final Duration RECHECK_AFTER = Duration.ofDays(1);
@@ -44,27 +43,33 @@ final class SendRound {
     private final FileConnection connection;
     private final Clock wall;
     private final FileTree tree;
-    private final ContentReader contents;
+    private final FileTransfer transfer;
+    private final Exclusions exclusions;
     private final MappedFiles mapped;
     private final boolean requested;
     private Optional<Phrase> skipped = Optional.empty();
     private Optional<Phrase> warning = Optional.empty();
     private Optional<String> retry = Optional.empty();
     private long rechecked;
-    private long emptyChunks;
     private boolean indexChanged;
 
     /**
      * @param requested whether a switchover or an operator waits for this round
      */
-    SendRound(DirectoryState state, FileConnection connection, Clock wall, boolean requested)
+    SendRound(
+            DirectoryState state,
+            FileConnection connection,
+            Clock wall,
+            Exclusions exclusions,
+            boolean requested)
             throws IOException {
         state.requireMarker();
         this.state = state;
         this.connection = connection;
         this.wall = wall;
         this.tree = new FileTree(state.root(), wall);
-        this.contents = new ContentReader(tree);
+        this.transfer = new FileTransfer(tree, connection);
+        this.exclusions = exclusions;
         this.mapped = new MappedFiles(tree, wall);
         this.requested = requested;
     }
@@ -77,13 +82,14 @@ final class SendRound {
      */
     Result run(boolean full, Optional<String> lacking) throws IOException {
         retry = lacking;
-        connection.beginRound(full);
+        connection.beginRound(full, exclusions);
         if (full) {
             receiveListing();
             RemovedFiles.expire(tree, wall.instant(), connection);
             indexChanged = true;
         }
-        try (IndexReader own = new IndexReader(state.index());
+        try (transfer;
+                IndexReader own = new IndexReader(state.index());
                 IndexReader standby = new IndexReader(full ? state.scratch() : state.index());
                 IndexWriter next = new IndexWriter(state.nextIndex())) {
             long entries = sendChanges(own, standby, next);
@@ -112,7 +118,7 @@ final class SendRound {
 
     private long sendChanges(IndexReader own, IndexReader standby, IndexWriter next)
             throws IOException {
-        TreeScanner scanner = new TreeScanner(tree);
+        TreeScanner scanner = new TreeScanner(tree, exclusions);
         long entries = 0;
         for (Optional<FileEntry> found = scanner.next();
                 found.isPresent();
@@ -142,7 +148,8 @@ final class SendRound {
 
     private void delete(FileEntry entry) throws IOException {
         indexChanged = true;
-        connection.write(Message.DELETE, entry.path());
+        // An older standby lists excluded entries too.
+        connection.write(exclusions.covers(entry) ? Message.SKIP : Message.DELETE, entry.path());
     }
 
     /** Sends an entry if it differs, and returns what the standby has after this round. */
@@ -185,7 +192,7 @@ final class SendRound {
         Optional<FileEntry> entry = Optional.of(first);
         try {
             for (int attempt = 0; attempt < READ_ATTEMPTS && isFile(entry); attempt++) {
-                Optional<FileEntry> sent = transfer(entry.get(), remote);
+                Optional<FileEntry> sent = transfer(entry.get(), remote, attempt > 0);
                 if (sent.isPresent()) {
                     return sent;
                 }
@@ -212,61 +219,24 @@ final class SendRound {
     }
 
     /** Returns the entry as it was sent; empty if the file changed while it was read. */
-    private Optional<FileEntry> transfer(FileEntry entry, Optional<FileEntry> remote)
+    private Optional<FileEntry> transfer(FileEntry entry, Optional<FileEntry> remote, boolean again)
             throws IOException {
         long began = wall.millis();
-        long age = began - entry.stamp().changedMillis();
-        boolean recent = Math.abs(age) < Stamp.RESOLUTION.toMillis() || !mapped.trackWrites(entry);
-        FileEntry result = entry.withStamp(recent ? Stamp.UNKNOWN : entry.stamp());
-        if (isFile(remote) && remote.get().attributes().size() == entry.attributes().size()) {
-            String checksum = contents.read(entry, (chunk, length) -> connection.keepAlive());
-            if (checksum.equals(remote.get().content())) {
-                sendAttributes(entry, remote.get());
-                return Optional.of(result.withContent(checksum, began).withReplicated(true));
-            }
+        boolean recent =
+                Math.abs(began - entry.stamp().changedMillis()) < Stamp.RESOLUTION.toMillis();
+        boolean busy = again || recent || !mapped.trackWrites(entry);
+        Optional<FileTransfer.Sent> sent = transfer.send(entry, remote, busy);
+        if (sent.isEmpty()) {
+            return Optional.empty();
         }
-        connection.write(Message.FILE, entry);
-        String checksum;
-        try {
-            checksum = sendContent(entry, recent);
-        } catch (FileSystemException e) {
-            endFile("");
-            throw e;
+        FileEntry stored = sent.get().entry();
+        if (sent.get().equal()) {
+            sendAttributes(stored, remote.orElseThrow());
         }
-        endFile(checksum);
-        return Optional.of(result.withContent(checksum, began).withReplicated(true))
-                .filter(sent -> !checksum.isEmpty());
-    }
-
-    /** Returns the checksum; empty if the file changed meanwhile. */
-    private String sendContent(FileEntry entry, boolean recent) throws IOException {
-        String checksum =
-                contents.read(
-                        entry,
-                        (chunk, length) -> {
-                            connection.progress();
-                            connection.out().writeInt(length);
-                            connection.out().write(chunk, 0, length);
-                        });
-        boolean stable = tree.stat(entry.path()).filter(entry::isUnchangedSince).isPresent();
-        if (stable && recent) {
-            stable = checksum.equals(contents.read(entry, (chunk, length) -> emptyChunk()));
-        }
-        return stable ? checksum : "";
-    }
-
-    /** Keeps the connection alive in the middle of a file. */
-    private void emptyChunk() throws IOException {
-        connection.progress();
-        connection.out().writeInt(0);
-        if (++emptyChunks % CHUNKS_PER_FLUSH == 0) {
-            connection.out().flush();
-        }
-    }
-
-    private void endFile(String checksum) throws IOException {
-        connection.out().writeInt(-1);
-        connection.out().writeUTF(checksum);
+        return Optional.of(
+                stored.withStamp(busy ? Stamp.UNKNOWN : entry.stamp())
+                        .withContent(stored.content(), began)
+                        .withReplicated(true));
     }
 
     private void sendAttributes(FileEntry entry, FileEntry remote) throws IOException {

@@ -37,10 +37,10 @@ final class StagingArea implements Closeable {
     private static final int SYNC_THREADS = 16;
 
     /** Limits unwritten data, behind which the syncs of ledger and databases would wait. */
-    private static final long UNSYNCED_BYTES = 16L << 20;
+    static final long UNSYNCED_BYTES = 16L << 20;
 
     /** Left free for the ledger and the databases, which may share the file system. */
-    private static final long RESERVE_BYTES = 256L << 20;
+    static final long RESERVE_BYTES = 256L << 20;
 
     private final FileTree tree;
     private final FileConnection connection;
@@ -83,9 +83,19 @@ final class StagingArea implements Closeable {
         return new Staged(entry, path);
     }
 
-    /** Receives a file's content; empty if the sender discards it. */
+    /** Receives a file; empty if the sender discards it. */
     Optional<Staged> receive(FileEntry entry, long nowMillis) throws IOException {
-        requireRoom(entry.path(), entry.attributes().size());
+        Optional<Staged> staged =
+                receiveContent(entry.withContent("", nowMillis), entry.attributes().size());
+        if (staged.isPresent()) {
+            tree.setAttributes(staged.get().path(), entry);
+        }
+        return staged;
+    }
+
+    /** Receives so many bytes for an entry, without its attributes. */
+    Optional<Staged> receiveContent(FileEntry entry, long bytes) throws IOException {
+        requireRoom(entry.path(), bytes);
         String path = nextPath();
         FileChannel file = FileChannel.open(tree.resolve(path), CREATE_NEW, WRITE);
         unsynced.add(file);
@@ -100,8 +110,7 @@ final class StagingArea implements Closeable {
         if (!expected.equals(actual)) {
             throw new IOException(tree.display(entry.path()) + " arrived with a wrong checksum");
         }
-        tree.setAttributes(path, entry);
-        return Optional.of(new Staged(entry.withContent(actual, nowMillis), path));
+        return Optional.of(new Staged(entry.withContent(actual, entry.checkedMillis()), path));
     }
 
     /** Copies the content of a file of the tree, and returns the path of the copy. */
@@ -118,7 +127,7 @@ final class StagingArea implements Closeable {
         return copy;
     }
 
-    private void requireRoom(String path, long bytes) throws IOException {
+    void requireRoom(String path, long bytes) throws IOException {
         if (bytes + RESERVE_BYTES > store.getUsableSpace()) {
             throw new PhrasedException(
                     Phrase.of(

@@ -12,9 +12,9 @@ record StandbyListing(DirectoryState state, FileTree tree, FileConnection connec
     /**
      * @param sameOrigin whether the active node knows the files that were replicated earlier
      */
-    void send(boolean sameOrigin) throws IOException {
+    void send(boolean sameOrigin, Exclusions exclusions) throws IOException {
         ContentReader contents = new ContentReader(tree);
-        TreeScanner scanner = new TreeScanner(tree);
+        TreeScanner scanner = new TreeScanner(tree, exclusions);
         try (IndexReader index = new IndexReader(state.index());
                 IndexReader received = new IndexReader(state.received());
                 IndexWriter next = new IndexWriter(state.nextIndex())) {

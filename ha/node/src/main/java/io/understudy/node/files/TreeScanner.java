@@ -17,16 +17,19 @@ import java.util.Optional;
 final class TreeScanner {
 
     private final FileTree tree;
+    private final Exclusions exclusions;
     private final Deque<String> pending = new ArrayDeque<>(List.of(""));
 
-    TreeScanner(FileTree tree) {
+    TreeScanner(FileTree tree, Exclusions exclusions) {
+        this.exclusions = exclusions;
         this.tree = tree;
     }
 
     /** Returns the next entry, without a file's checksum; empty at the end. */
     Optional<FileEntry> next() throws IOException {
         while (!pending.isEmpty()) {
-            Optional<FileEntry> entry = tree.stat(pending.pop());
+            Optional<FileEntry> entry =
+                    tree.stat(pending.pop()).filter(one -> !isExcludedDirectory(one));
             if (entry.isPresent()) {
                 if (entry.get().type() == FileEntry.Type.DIRECTORY) {
                     children(entry.get().path()).forEach(pending::push);
@@ -35,6 +38,10 @@ final class TreeScanner {
             }
         }
         return Optional.empty();
+    }
+
+    private boolean isExcludedDirectory(FileEntry entry) {
+        return entry.type() == FileEntry.Type.DIRECTORY && exclusions.matches(entry.path(), true);
     }
 
     /** Returns them in reverse order. */
@@ -51,6 +58,7 @@ final class TreeScanner {
             throw e.getCause();
         }
         paths.remove(DirectoryState.MARKER);
+        paths.removeIf(path -> exclusions.matches(path, false));
         paths.sort(Comparator.reverseOrder());
         return paths;
     }

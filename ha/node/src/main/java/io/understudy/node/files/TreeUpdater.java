@@ -9,6 +9,7 @@ import io.understudy.node.files.FileEntry.Type;
 import io.understudy.node.files.StagingArea.Staged;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -94,10 +95,7 @@ final class TreeUpdater implements Closeable {
         String path = entry.path();
         FileEntry previous = requireAsIndexed(path);
         if (entry.type() == Type.FILE && tree.hasHardLinks(path)) {
-            String copy = staging.copy(path);
-            tree.setAttributes(copy, entry);
-            DurableFile.syncDirectory(tree.resolve(copy));
-            change(path, () -> tree.rename(copy, path));
+            replace(staging.copy(path), entry);
         } else {
             change(
                     path,
@@ -110,6 +108,65 @@ final class TreeUpdater implements Closeable {
             }
         }
         record(entry.withContentOf(previous));
+    }
+
+    /**
+     * Extends a file by staged bytes.
+     *
+     * @param beginning the checksum that the file must have
+     */
+    void append(FileEntry entry, String beginning, String rest) throws IOException {
+        String path = entry.path();
+        FileEntry previous = requireAsIndexed(path);
+        if (previous.type() != Type.FILE || !previous.content().equals(beginning)) {
+            throw changedHere(path);
+        }
+        staging.requireRoom(path, Files.size(tree.resolve(rest)));
+        if (tree.hasHardLinks(path) || !Files.isWritable(tree.resolve(path))) {
+            String copy = staging.copy(path);
+            try (FileChannel target = tree.openToAppend(copy)) {
+                extend(path, target, rest);
+            }
+            replace(copy, entry);
+        } else {
+            try (FileChannel target = tree.openToAppend(path)) {
+                if (!previous.hasAccessOf(entry)) {
+                    change(path, () -> tree.setAttributes(path, entry));
+                }
+                extend(path, target, rest);
+            }
+            change(path, () -> tree.setAttributes(path, entry));
+            unsynced.add(tree.resolve(path));
+        }
+        Files.delete(tree.resolve(rest));
+        record(entry);
+    }
+
+    /** Writes in steps, so that a takeover does not wait for all of a large rest. */
+    private void extend(String path, FileChannel target, String rest) throws IOException {
+        long step = StagingArea.UNSYNCED_BYTES;
+        try (FileChannel source = tree.openFile(rest)) {
+            while (source.position() < source.size()) {
+                if (source.position() > 0) {
+                    target.force(false);
+                }
+                connection.keepAlive();
+                change(
+                        path,
+                        () ->
+                                source.position(
+                                        source.position()
+                                                + source.transferTo(
+                                                        source.position(), step, target)));
+            }
+        }
+    }
+
+    /** Puts a staged copy in the place of its original, whose other names keep the original. */
+    private void replace(String copy, FileEntry entry) throws IOException {
+        tree.setAttributes(copy, entry);
+        DurableFile.syncDirectory(tree.resolve(copy));
+        change(entry.path(), () -> tree.rename(copy, entry.path()));
     }
 
     private FileEntry requireAsIndexed(String path) throws IOException {

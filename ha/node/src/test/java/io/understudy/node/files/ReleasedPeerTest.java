@@ -84,11 +84,13 @@ class ReleasedPeerTest extends FilePair {
         alpha.peerPort = TestNode.freePort();
         startReleased(beta, alpha.peerPort, 0, "standby");
         sh(alpha.root, "echo 1 > log; echo 2 > f; chmod 600 f; setfacl -m u:nobody:rw f");
+        sh(beta.root, "echo own > own.tmp");
+        alpha.exclude("*.tmp");
         alpha.files.serve(new Epoch(1));
         sync(alpha);
         sh(alpha.root, "echo 2 >> log");
         sync(alpha);
-        assertEquals("600 2 1 2", sh(beta.root, "(stat -c %a f; cat f log) | xargs"));
+        assertEquals("600 2 1 2 own", sh(beta.root, "(stat -c %a f; cat f log own.tmp) | xargs"));
         assertTrue(facts(alpha).problem().orElseThrow().contains("Upgrade the standby"));
 
         stopReleased();

@@ -233,27 +233,6 @@ class ReplicatedFilesTest extends FilePair {
     }
 
     @Test
-    void aFileThatNeverRestsIsNamedWhileTheOthersAreSent() throws Exception {
-        start(alpha, beta, 1);
-        sh(alpha.root, "truncate -s 64M ../log; echo 1 > other");
-        Process writer =
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "exec >> ../log; mv ../log log; while :; do echo x; done")
-                        .directory(alpha.root.toFile())
-                        .start();
-        try {
-            awaitProblem(alpha, "site/log changes whenever it is read");
-            assertEquals("1", sh(beta.root, "cat other"));
-        } finally {
-            writer.destroyForcibly().waitFor();
-        }
-        change(": > log");
-        assertTrue(facts(alpha).problem().isEmpty());
-    }
-
-    @Test
     void namesAFileForWhichTheStandbyHasNoRoom() throws Exception {
         start(alpha, beta, 1);
         long free = Files.getFileStore(beta.root).getUsableSpace();

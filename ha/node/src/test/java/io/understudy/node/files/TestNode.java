@@ -3,8 +3,10 @@ package io.understudy.node.files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.config.files.ExcludePattern;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** One node's side of a replicated directory, on loopback TCP. Also runs as a process. */
 final class TestNode implements AutoCloseable {
@@ -32,6 +36,11 @@ final class TestNode implements AutoCloseable {
     final ReplicatedFiles files;
     final List<String> setAside = new CopyOnWriteArrayList<>();
     final AtomicInteger endedConnections = new AtomicInteger();
+    final AtomicLong receivedBytes = new AtomicLong();
+
+    /** Runs on the sender's thread whenever it notes progress. */
+    volatile Runnable onProgress = () -> {};
+
     volatile int peerPort;
     volatile Duration clockOffset = Duration.ZERO;
 
@@ -56,8 +65,15 @@ final class TestNode implements AutoCloseable {
                                 setAside::add,
                                 new OffsetClock(),
                                 System::nanoTime));
-        files.configure(List.of(new DirectoryConfiguration(DIRECTORY, Duration.ofSeconds(30))));
+        exclude();
         start(this::listen);
+    }
+
+    void exclude(String... patterns) {
+        List<ExcludePattern> parsed =
+                Stream.of(patterns).map(text -> ExcludePattern.parse(text).orElseThrow()).toList();
+        files.configure(
+                List.of(new DirectoryConfiguration(DIRECTORY, Duration.ofSeconds(30), parsed)));
     }
 
     int port() {
@@ -91,10 +107,17 @@ final class TestNode implements AutoCloseable {
         thread.start();
     }
 
-    private static FileConnection wrap(Socket socket) throws IOException {
+    private FileConnection wrap(Socket socket) throws IOException {
         socket.setTcpNoDelay(true);
         return new FileConnection(
-                socket.getInputStream(),
+                new FilterInputStream(socket.getInputStream()) {
+                    @Override
+                    public int read(byte[] bytes, int offset, int length) throws IOException {
+                        int count = super.read(bytes, offset, length);
+                        receivedBytes.addAndGet(Math.max(0, count));
+                        return count;
+                    }
+                },
                 socket.getOutputStream(),
                 () -> {
                     try {
@@ -103,7 +126,12 @@ final class TestNode implements AutoCloseable {
                         throw new AssertionError(e);
                     }
                 },
-                System::nanoTime);
+                () -> {
+                    if (Thread.currentThread().getName().startsWith("understudy-files")) {
+                        onProgress.run();
+                    }
+                    return System.nanoTime();
+                });
     }
 
     @Override

@@ -18,6 +18,19 @@ public final class DirectoryKeys {
 
     private static final Duration DEFAULT_MAX_LAG = Duration.ofSeconds(30);
 
+    private static final int MOST_PATTERNS = 64;
+
+    private static final ValueType<List<ExcludePattern>> PATTERNS =
+            ValueType.TEXTS
+                    .checked(DirectoryKeys::checkPatterns)
+                    .as(
+                            texts ->
+                                    texts.stream()
+                                            .flatMap(text -> ExcludePattern.parse(text).stream())
+                                            .toList(),
+                            patterns -> patterns.stream().map(ExcludePattern::toString).toList())
+                    .called("a list of patterns");
+
     /** Replicating one of these would give the standby the active node's identity. */
     private static final Set<String> SYSTEM_DIRECTORIES =
             Set.of(
@@ -79,7 +92,26 @@ public final class DirectoryKeys {
                                 ValueType.duration(Duration.ofSeconds(5), Duration.ofHours(24)),
                                 DEFAULT_MAX_LAG,
                                 d -> d.maxLag())
-                        .describe("with older files the standby does not take over automatically"));
+                        .describe("with older files the standby does not take over automatically"),
+                keys.rare("exclude", PATTERNS, List.of(), d -> d.exclude())
+                        .describe("what is [not replicated](../files.md#excluding-files)"));
+    }
+
+    private static void checkPatterns(Section section, String key, List<String> patterns) {
+        if (patterns.size() > MOST_PATTERNS) {
+            section.report(
+                    key,
+                    Phrase.of("files.exclude-too-many", MOST_PATTERNS),
+                    Phrase.of("files.exclude-too-many.next"));
+        }
+        for (int i = 0; i < patterns.size(); i++) {
+            if (ExcludePattern.parse(patterns.get(i)).isEmpty()) {
+                section.report(
+                        key + "[" + i + "]",
+                        Phrase.of("files.no-pattern"),
+                        Phrase.of("files.no-pattern.next"));
+            }
+        }
     }
 
     /** Returns whether a path within the data directory is one of the node's own. */
@@ -99,6 +131,15 @@ public final class DirectoryKeys {
                 path.startsWith("/") ? SYSTEM_DIRECTORIES.contains(path) : belongsToNode(path);
         if (section.isGood("path") && refused) {
             section.report("path", Phrase.of("files.of-host"), Phrase.of("files.of-host.next"));
+        }
+        for (ExcludePattern pattern : directory.exclude()) {
+            if (path.startsWith("/") && pattern.toString().startsWith(path + "/")) {
+                String relative = pattern.toString().substring(path.length());
+                section.report(
+                        "exclude",
+                        Phrase.of("files.exclude-absolute", pattern.toString()),
+                        Phrase.of("files.exclude-absolute.next", relative));
+            }
         }
     }
 }

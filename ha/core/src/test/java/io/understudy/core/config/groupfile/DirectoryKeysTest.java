@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.config.files.ExcludePattern;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.parse.Checked;
 import java.io.IOException;
@@ -34,13 +35,16 @@ class DirectoryKeysTest {
     @Test
     void pathsAreNormalisedAndWrittenBack() throws IOException {
         List<GroupConfiguration> groups =
-                read("files: [{path: /srv//www/}, {path: /srv/www2}, {path: ./uploads, max-lag: 2m}]")
+                read("files: [{path: /srv//www/}, {path: /srv/www2}, {path: ./uploads, max-lag: 2m, exclude: ['*.log']}]")
                         .orThrow();
         assertEquals(
                 List.of(
-                        new DirectoryConfiguration("/srv/www", Duration.ofSeconds(30)),
-                        new DirectoryConfiguration("/srv/www2", Duration.ofSeconds(30)),
-                        new DirectoryConfiguration("uploads", Duration.ofMinutes(2))),
+                        new DirectoryConfiguration("/srv/www", Duration.ofSeconds(30), List.of()),
+                        new DirectoryConfiguration("/srv/www2", Duration.ofSeconds(30), List.of()),
+                        new DirectoryConfiguration(
+                                "uploads",
+                                Duration.ofMinutes(2),
+                                List.of(ExcludePattern.parse("*.log").orElseThrow()))),
                 groups.get(0).instances().get(0).files());
         assertEquals(
                 groups,
@@ -59,6 +63,13 @@ class DirectoryKeysTest {
                     files: [{path: databases/a}]                             | must differ between the nodes
                     files: [{path: ../a}]                                    | without ..
                     files: [{path: /a, max-lag: 1s}]                         | 5s
+                    files: [{path: /a, exclude: [ok, ../b]}]                 | exclude[1]
+                    files: [{path: /a, exclude: ["!keep"]}]                  | not a valid pattern
+                    files: [{path: /a, exclude: ["*.{a,b}"]}]                | not a valid pattern
+                    files: [{path: /a, exclude: ["[a"]}]                     | not a valid pattern
+                    files: [{path: /a, exclude: [""]}]                       | not a valid pattern
+                    files: [{path: /a, exclude: [/]}]                        | not a valid pattern
+                    files: [{path: /a, exclude: [/a/logs]}]                  | rite /logs
                     files: [{path: /a/b}, {path: /a}]                        | overlaps the replicated directory /a/b
                     files: [{path: /a}]}, {name: b, files: [{path: /a/}]     | overlaps the replicated directory /a
                     files: [{path: /a}], databases: [{name: a, engine: postgresql, withoutStandby: wait}] | cannot be combined
