@@ -120,6 +120,7 @@
       files:
         - path: /var/www
           max-lag: 1m
+          exclude: ["*.tmp"]
 - group: west
   nodes: [gamma]
   assignment: active-standby
