@@ -51,6 +51,7 @@ class FilesGuideIT {
 
         failbackLosesNoWrite();
         aDirectoryIsAddedWhileItRuns();
+        aclsAndAGrowingLogArrive();
         oldFilesPreventAMove();
         aKilledNodeReturnsAndSetsItsUnsentFileAside();
     }
@@ -80,6 +81,23 @@ class FilesGuideIT {
         hosts.type(BETA, "understudy files sync web");
         assertEquals("1", hosts.type(BETA, "cat /var/lib/understudy/uploads/f"));
         assertEquals(nginx, hosts.at(ALPHA).property("nginx", "MainPID"));
+        pair.awaitReady("web");
+    }
+
+    /** In the app server, with its native libraries. */
+    private void aclsAndAGrowingLogArrive() {
+        hosts.type(
+                ALPHA,
+                """
+                cd /var/www; head -c 5M /dev/urandom > app.log; setfacl -m u:www-data:rw app.log
+                systemd-run --unit=appender sh -c 'while sleep 0.05; do date >> /var/www/app.log; done'
+                understudy files sync web --wait 60s
+                understudy files sync web --wait 60s
+                systemctl stop appender
+                understudy files sync web --wait 60s
+                """);
+        String describe = "cd /var/www; sha256sum app.log; getfacl app.log";
+        assertEquals(hosts.type(ALPHA, describe), hosts.type(BETA, describe));
         pair.awaitReady("web");
     }
 

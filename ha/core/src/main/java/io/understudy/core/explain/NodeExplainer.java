@@ -284,6 +284,8 @@ public final class NodeExplainer {
                     !e.databases().isEmpty()
                             && e.databases().stream().allMatch(DatabaseFacts::standbyAttached);
             state = attached ? "CATCHING_UP" : "NO_STREAM";
+        } else if (e.replication() == Replication.DATABASES_ONLY) {
+            state = "CATCHING_UP";
         }
         stop("SYNC", "stop." + state, Optional.empty());
     }

@@ -154,7 +154,9 @@ final class Fulfilment {
             return;
         }
         boolean settled =
-                t.s.replication == Replication.ALONE || t.s.replication == Replication.TOGETHER;
+                t.s.replication == Replication.ALONE
+                        || t.s.replication == Replication.TOGETHER
+                        || t.s.replication == Replication.DATABASES_ONLY;
         boolean able =
                 t.s.contact != Contact.HEARD
                         || t.s.peer.filter(p -> p.phase() == Phase.STANDBY && !p.able()).isEmpty();

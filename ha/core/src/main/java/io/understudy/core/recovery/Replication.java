@@ -13,5 +13,7 @@ public enum Replication {
     /** Commits still wait; that the standby is out of sync is being recorded. */
     RECORDING_ALONE,
     /** Recorded as alone; the setting is being relaxed. */
-    RELAXING
+    RELAXING,
+    /** Recorded as alone, because the standby's files are too old. Commits wait for it anyway. */
+    DATABASES_ONLY
 }

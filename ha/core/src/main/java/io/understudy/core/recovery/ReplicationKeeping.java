@@ -2,11 +2,13 @@ package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
+import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,20 +44,44 @@ final class ReplicationKeeping {
                         .allMatch(d -> d.role() == DatabaseRole.PRIMARY && d.problem().isEmpty());
     }
 
+    /** While only commits wait for the standby, only its databases count. */
     private static boolean standbyThere(Turn t) {
+        return there(
+                t, t.s.replication == Replication.DATABASES_ONLY ? databases(t) : t.s.databases);
+    }
+
+    private static boolean there(Turn t, List<DatabaseFacts> replicas) {
         if (t.settings.alone()) {
             return false;
         }
         boolean attached =
-                !t.s.databases.isEmpty()
-                        && t.s.databases.stream().allMatch(DatabaseFacts::standbyAttached);
-        boolean stalled = t.s.contact == Contact.SILENT && !caughtUp(t);
+                !replicas.isEmpty() && replicas.stream().allMatch(DatabaseFacts::standbyAttached);
+        boolean stalled = t.s.contact == Contact.SILENT && !caughtUp(replicas);
         return attached && !stalled && t.s.contact != Contact.GONE;
     }
 
-    private static boolean caughtUp(Turn t) {
-        return !t.s.databases.isEmpty()
-                && t.s.databases.stream().allMatch(DatabaseFacts::standbyCaughtUp);
+    private static boolean caughtUp(List<DatabaseFacts> replicas) {
+        return !replicas.isEmpty() && replicas.stream().allMatch(DatabaseFacts::standbyCaughtUp);
+    }
+
+    private static boolean mayJoin(Turn t, List<DatabaseFacts> replicas) {
+        return t.stepIdle() && there(t, replicas) && caughtUp(replicas) && Pinning.mayShare(t);
+    }
+
+    /** Returns the replicas without the replicated directories. */
+    private static List<DatabaseFacts> databases(Turn t) {
+        return t.s.databases.stream().filter(one -> !isDirectory(one)).toList();
+    }
+
+    private static boolean isDirectory(DatabaseFacts replica) {
+        return replica.name().startsWith(DirectoryFacts.NAME_PREFIX);
+    }
+
+    /** Returns whether there are databases to protect, and a directory that is not caught up. */
+    private static boolean filesLate(Turn t) {
+        return !databases(t).isEmpty()
+                && t.s.databases.stream()
+                        .anyMatch(one -> isDirectory(one) && !one.standbyCaughtUp());
     }
 
     static void duties(Turn t) {
@@ -70,13 +96,19 @@ final class ReplicationKeeping {
                     // Of the time when it had no database.
                     t.s.replication = Replication.RECORDING_ALONE;
                     record(t, Set.of(t.self()));
-                } else if (t.stepIdle() && standbyThere(t) && caughtUp(t) && Pinning.mayShare(t)) {
+                } else if (mayJoin(t, filesLate(t) ? databases(t) : t.s.databases)) {
                     if (t.rules.joinsBeforeRecording()) {
-                        t.s.replication = Replication.JOINING;
-                        t.execute(Step.REPLICATE_SYNC);
+                        join(t);
                     } else {
                         t.s.replication = Replication.RECORDING_TOGETHER;
                     }
+                }
+            }
+            case DATABASES_ONLY -> {
+                if ((gone(t) && mayGoAlone(t)) || Pinning.wanted(t) || t.s.beyond) {
+                    relax(t);
+                } else if (mayJoin(t, t.s.databases)) {
+                    join(t);
                 }
             }
             case RECORDING_TOGETHER -> together(t);
@@ -99,6 +131,11 @@ final class ReplicationKeeping {
         }
     }
 
+    private static void join(Turn t) {
+        t.s.replication = Replication.JOINING;
+        t.execute(Step.REPLICATE_SYNC);
+    }
+
     /**
      * A database that was synchronous need not be so any more: commits go on waiting until it is on
      * record that the other copy does not have everything.
@@ -110,7 +147,7 @@ final class ReplicationKeeping {
                 t.s.replication = Replication.RECORDING_ALONE;
                 record(t, Set.of(t.self()));
             }
-            case JOINING, RELAXING -> {
+            case JOINING, RELAXING, DATABASES_ONLY -> {
                 if (t.stepIdle() && t.reached(t.s.replicateDue)) {
                     t.s.replication = Replication.RELAXING;
                     t.execute(Step.REPLICATE_ASYNC);
@@ -192,7 +229,10 @@ final class ReplicationKeeping {
             t.s.replication = Replication.RECORDING_ALONE;
             return true;
         }
-        if (t.s.replication == Replication.ALONE && t.stepIdle()) {
+        boolean recordedAlone =
+                t.s.replication == Replication.ALONE
+                        || t.s.replication == Replication.DATABASES_ONLY;
+        if (recordedAlone && t.stepIdle()) {
             t.s.replication = Replication.RELAXING;
             t.execute(Step.REPLICATE_ASYNC);
             return true;
@@ -226,15 +266,24 @@ final class ReplicationKeeping {
             }
             if (t.s.degraded.isPresent()) {
                 t.s.replication = Replication.ALONE;
+            } else if (!chosen && filesLate(t) && there(t, databases(t))) {
+                keepDatabases(t);
             } else {
                 relax(t);
             }
         }
     }
 
+    private static void keepDatabases(Turn t) {
+        t.s.replication = Replication.DATABASES_ONLY;
+        t.s.standbyGoneSince = Optional.empty();
+    }
+
     static void stepEnded(Turn t, Step step, StepOutcome outcome) {
         if (step == Step.REPLICATE_SYNC && t.s.replication == Replication.JOINING) {
-            if (outcome == StepOutcome.DONE) {
+            if (outcome == StepOutcome.DONE && filesLate(t)) {
+                keepDatabases(t);
+            } else if (outcome == StepOutcome.DONE) {
                 t.s.replication = Replication.RECORDING_TOGETHER;
             } else {
                 relax(t);
