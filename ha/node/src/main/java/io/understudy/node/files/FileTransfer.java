@@ -26,24 +26,25 @@ final class FileTransfer implements Closeable {
     /** A file that grows faster than it is read is cut off so far beyond its size. */
     private static final long MOST_GROWTH = 64L << 20;
 
+    private static final int CHUNKS_PER_FLUSH = 256;
+
     /**
      * @param entry with the size and checksum that the standby has after this round
      * @param equal whether the standby had that content, so that nothing was sent
      */
     record Sent(FileEntry entry, boolean equal) {}
 
-    /**
-     * Where a file ends.
-     *
-     * @param checksum of a busy file's bytes from some position up to there; empty for a snapshot
-     */
-    private record End(long size, boolean busy, Optional<String> checksum) {}
+    /** Decides whether the standby keeps the bytes that were sent. */
+    private interface Check {
+        boolean isValid(Range sent) throws IOException;
+    }
 
     private final FileTree tree;
     private final FileConnection connection;
     private final ContentReader contents;
     private final MessageDigest whole = NativeCrypto.sha256();
     private FileSnapshot snapshot;
+    private long emptyChunks;
 
     FileTransfer(FileTree tree, FileConnection connection) {
         this.tree = tree;
@@ -64,10 +65,25 @@ final class FileTransfer implements Closeable {
                 return Optional.empty();
             }
             if (remote.isPresent() && mayBeginWith(entry, remote.get())) {
-                End end = findEnd(file, entry, remote.get().attributes().size(), busy);
-                if (mayBeginWith(entry.withSize(end.size()), remote.get())
-                        && beginsWith(file, remote.get())) {
-                    return sendRest(file, entry, remote.get(), end);
+                long start = remote.get().attributes().size();
+                Range rest =
+                        busy
+                                ? contents.read(
+                                        file,
+                                        start,
+                                        limit(entry),
+                                        (chunk, length) -> connection.keepAlive())
+                                : new Range(entry.attributes().size(), "");
+                FileEntry sized = entry.withSize(rest.end());
+                if (mayBeginWith(sized, remote.get()) && beginsWith(file, remote.get())) {
+                    return sendRest(
+                            file,
+                            sized,
+                            remote.get(),
+                            sent ->
+                                    busy
+                                            ? sent.equals(rest) && hasKeptAccess(entry)
+                                            : isAtRest(entry, sent));
                 }
             }
             return sendWhole(file, entry, busy);
@@ -79,18 +95,6 @@ final class FileTransfer implements Closeable {
         long known = remote.attributes().size();
         return remote.type() == Type.FILE
                 && (known == size || (known > 0 && known < size && connection.isExtended()));
-    }
-
-    private End findEnd(FileChannel file, FileEntry entry, long start, boolean busy)
-            throws IOException {
-        long size = entry.attributes().size();
-        if (!busy) {
-            return new End(size, false, Optional.empty());
-        }
-        Range read =
-                contents.read(
-                        file, start, size + MOST_GROWTH, (chunk, length) -> connection.keepAlive());
-        return new End(read.end(), true, Optional.of(read.checksum()));
     }
 
     /** Leaves the beginning in {@link #whole}. */
@@ -111,84 +115,113 @@ final class FileTransfer implements Closeable {
         }
     }
 
-    private Optional<Sent> sendRest(FileChannel file, FileEntry entry, FileEntry remote, End end)
-            throws IOException {
+    private Optional<Sent> sendRest(
+            FileChannel file, FileEntry entry, FileEntry remote, Check check) throws IOException {
         long start = remote.attributes().size();
-        FileEntry sized = entry.withSize(end.size());
-        if (end.size() == start) {
-            return Optional.of(new Sent(sized.withContent(remote.content(), 0), true));
+        long end = entry.attributes().size();
+        if (end == start) {
+            return Optional.of(new Sent(entry.withContent(remote.content(), 0), true));
         }
-        connection.write(Message.APPEND, sized);
+        connection.write(Message.APPEND, entry);
         connection.out().writeLong(start);
         connection.out().writeUTF(remote.content());
-        if (sendChunks(file, entry, start, end, (chunk, length) -> whole.update(chunk, 0, length))
+        if (sendChunks(file, start, end, (chunk, length) -> whole.update(chunk, 0, length), check)
                 .isEmpty()) {
             return Optional.empty();
         }
         String checksum = ContentReader.checksum(whole);
         connection.out().writeUTF(checksum);
-        return Optional.of(new Sent(sized.withContent(checksum, 0), false));
+        return Optional.of(new Sent(entry.withContent(checksum, 0), false));
     }
 
     private Optional<Sent> sendWhole(FileChannel file, FileEntry entry, boolean busy)
             throws IOException {
-        long limit = entry.attributes().size() + MOST_GROWTH;
-        if (!busy || !snapshot().hasRoomFor(limit)) {
-            return sendFile(file, entry, findEnd(file, entry, 0, busy));
+        if (!busy) {
+            return sendFile(file, entry, entry.attributes().size(), sent -> isAtRest(entry, sent));
         }
-        OptionalLong size = snapshot.take(file, limit);
+        if (!snapshot().hasRoomFor(limit(entry))) {
+            return sendFile(
+                    file,
+                    entry,
+                    limit(entry),
+                    sent ->
+                            sent.equals(
+                                            contents.read(
+                                                    file,
+                                                    0,
+                                                    sent.end(),
+                                                    (chunk, length) -> emptyChunk()))
+                                    && hasKeptAccess(entry));
+        }
+        OptionalLong size = snapshot.take(file, limit(entry));
         return size.isEmpty()
                 ? Optional.empty()
                 : sendFile(
-                        snapshot.channel(),
-                        entry,
-                        new End(size.getAsLong(), true, Optional.empty()));
+                        snapshot.channel(), entry, size.getAsLong(), sent -> hasKeptAccess(entry));
     }
 
-    private Optional<Sent> sendFile(FileChannel file, FileEntry entry, End end) throws IOException {
-        FileEntry sized = entry.withSize(end.size());
-        connection.write(Message.FILE, sized);
-        return sendChunks(file, entry, 0, end, (chunk, length) -> {})
-                .map(checksum -> new Sent(sized.withContent(checksum, 0), false));
-    }
-
-    /** Returns the checksum of the bytes sent; empty if the standby was told to discard them. */
-    private Optional<String> sendChunks(
-            FileChannel file, FileEntry entry, long start, End end, ChunkConsumer also)
+    /** The standby uses the size in the message only to check its free space. */
+    private Optional<Sent> sendFile(FileChannel file, FileEntry entry, long limit, Check check)
             throws IOException {
-        Optional<String> checksum;
+        connection.write(Message.FILE, entry);
+        return sendChunks(file, 0, limit, (chunk, length) -> {}, check)
+                .map(
+                        sent ->
+                                new Sent(
+                                        entry.withSize(sent.end()).withContent(sent.checksum(), 0),
+                                        false));
+    }
+
+    /** Returns empty if the standby was told to discard the bytes. */
+    private Optional<Range> sendChunks(
+            FileChannel file, long start, long limit, ChunkConsumer also, Check check)
+            throws IOException {
+        Range sent =
+                contents.read(
+                        file,
+                        start,
+                        limit,
+                        (chunk, length) -> {
+                            connection.progress();
+                            connection.out().writeInt(length);
+                            connection.out().write(chunk, 0, length);
+                            also.accept(chunk, length);
+                        });
+        boolean valid;
         try {
-            Range sent =
-                    contents.read(
-                            file,
-                            start,
-                            end.size(),
-                            (chunk, length) -> {
-                                connection.progress();
-                                connection.out().writeInt(length);
-                                connection.out().write(chunk, 0, length);
-                                also.accept(chunk, length);
-                            });
-            checksum = isValid(entry, end, sent) ? Optional.of(sent.checksum()) : Optional.empty();
+            valid = check.isValid(sent);
         } catch (FileSystemException e) {
             endChunks("");
             throw e;
         }
-        endChunks(checksum.orElse(""));
-        return checksum;
+        endChunks(valid ? sent.checksum() : "");
+        return valid ? Optional.of(sent) : Optional.empty();
     }
 
-    private boolean isValid(FileEntry entry, End end, Range sent) throws IOException {
-        Optional<FileEntry> now = tree.stat(entry.path());
-        if (!end.busy()) {
-            return sent.end() == end.size() && now.filter(entry::isUnchangedSince).isPresent();
+    private static long limit(FileEntry busy) {
+        return busy.attributes().size() + MOST_GROWTH;
+    }
+
+    private boolean isAtRest(FileEntry entry, Range sent) throws IOException {
+        return sent.end() == entry.attributes().size()
+                && tree.stat(entry.path()).filter(entry::isUnchangedSince).isPresent();
+    }
+
+    /** What was written after access was withdrawn must not arrive with the old permissions. */
+    private boolean hasKeptAccess(FileEntry entry) throws IOException {
+        return tree.stat(entry.path())
+                .filter(entry::hasInodeOf)
+                .map(entry::hasAccessOf)
+                .orElse(true);
+    }
+
+    /** Keeps the connection alive in the middle of a file. */
+    private void emptyChunk() throws IOException {
+        connection.progress();
+        connection.out().writeInt(0);
+        if (++emptyChunks % CHUNKS_PER_FLUSH == 0) {
+            connection.out().flush();
         }
-        // What was written after access was withdrawn must not arrive with the old permissions.
-        boolean accessChanged =
-                now.filter(entry::hasInodeOf).filter(one -> !entry.hasAccessOf(one)).isPresent();
-        return !accessChanged
-                && sent.end() == end.size()
-                && end.checksum().map(sent.checksum()::equals).orElse(true);
     }
 
     private void endChunks(String checksum) throws IOException {
