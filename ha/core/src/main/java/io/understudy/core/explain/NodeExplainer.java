@@ -260,6 +260,8 @@ public final class NodeExplainer {
             stop("FALL_BACK", "stop.FALLBACK_MANUAL", Optional.empty());
         } else if (e.lastCopyFailed()) {
             stop("FALL_BACK", "stop.LAST_COPY_FAILED", Optional.empty());
+        } else if (e.standbyBehind()) {
+            stop("FALL_BACK", "stop.STANDBY_BEHIND", Optional.empty());
         } else if (e.giveAway().isEmpty()) {
             Duration wanted = e.settings().timers().fallbackHealthy();
             Duration left = wanted.minus(e.homeReadyFor().orElse(Duration.ZERO));
