@@ -144,9 +144,12 @@ class FireDrillIT {
     private void backUp(BareHosts hosts) throws IOException {
         assertContains("There is no cluster backup", hosts.type(BETA, "understudy status"));
         hosts.type(ALPHA, "echo '" + PASSPHRASE + "' > passphrase");
+        hosts.type(ALPHA, "understudy db shell radius -c 'CREATE UNLOGGED TABLE cache (id int)'");
         String created = hosts.type(ALPHA, "understudy cluster-backup create" + ARCHIVE);
+        hosts.type(ALPHA, "understudy db shell radius -c 'DROP TABLE cache'");
         assertContains("database licences/licences", created);
-        assertFalse(created.contains("Not included"), created);
+        assertContains("radius.public.cache", created);
+        assertFalse(created.matches("(?s)(.*Not included){2}.*"), created);
         awaitOutput(hosts, BETA, "understudy cluster-backup list", "last cluster backup is from");
         carryOff(hosts, ALPHA, "site.backup");
 
@@ -159,14 +162,17 @@ class FireDrillIT {
                 hosts.type(
                         ALPHA,
                         """
-                        understudy cluster-backup restore-database%s radius --port 5555 > opened 2>&1 &
+                        mkdir -m 755 '/var/tmp/copies (old)'
+                        understudy cluster-backup restore-database%s radius --port 5555 --work-directory '/var/tmp/copies (old)' > opened 2>&1 &
                         until grep -q psql opened; do kill -0 $!; sleep 1; done
                         eval "$(grep psql opened) -Atc 'SELECT username FROM radcheck'"
                         kill $!; wait $! || true
-                        ! ls /var/tmp | grep understudy-restored
+                        grep 'unlogged.*public.cache' opened
+                        rmdir '/var/tmp/copies (old)'
                         """
                                 .formatted(ARCHIVE));
         assertContains("alice", opened);
+        assertContains("public.cache", opened);
         String live = "understudy db shell radius -c 'SELECT username FROM radcheck'";
         assertContains("alice", hosts.type(BETA, live));
     }

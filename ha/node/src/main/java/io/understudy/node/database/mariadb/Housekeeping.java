@@ -1,5 +1,6 @@
 package io.understudy.node.database.mariadb;
 
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.text.Phrase;
 import io.understudy.node.database.DatabaseEvents;
@@ -34,13 +35,25 @@ final class Housekeeping {
               'tx_isolation', 'wait_timeout', 'skip_name_resolve', 'require_secure_transport')
             """;
 
+    /** The query for MEMORY tables opens every table's definition. */
+    private static final Duration TABLES_INTERVAL = Duration.ofMinutes(1);
+
+    private static final String IN_MEMORY =
+            """
+            SELECT concat(table_schema, '.', table_name) FROM information_schema.tables
+            WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
+              AND engine = 'MEMORY' ORDER BY 1
+            """;
+
     private final Replica replica;
     private final Connections other;
     private final StandbyMonitor standby;
     private final PeriodicTask task;
+    private final PeriodicTask tablesTask;
     private final DegradedCondition lowSpace;
     private volatile Optional<String> difference = Optional.empty();
     private volatile Optional<String> warning = Optional.empty();
+    private volatile Optional<String> inMemory = Optional.empty();
 
     Housekeeping(
             Replica replica,
@@ -53,13 +66,28 @@ final class Housekeeping {
         this.other = other;
         this.standby = standby;
         this.task = new PeriodicTask(INTERVAL, workers, nanos);
+        this.tablesTask = new PeriodicTask(TABLES_INTERVAL, workers, nanos);
         this.lowSpace = new DegradedCondition(events, nanos);
     }
 
     /** Starts the work on another thread if it is due, and returns what it last found. */
     Optional<String> check(DatabaseRole role) {
         task.startIfDue(() -> run(role == DatabaseRole.PRIMARY));
+        if (role == DatabaseRole.PRIMARY) {
+            tablesTask.startIfDue(this::findMemoryTables);
+            return warning.or(() -> inMemory);
+        }
         return warning.or(() -> role == DatabaseRole.STANDBY ? difference : Optional.empty());
+    }
+
+    private void findMemoryTables() {
+        try {
+            inMemory =
+                    UncopiedTables.notice(
+                            replica.own().column(IN_MEMORY), "ALTER TABLE ... ENGINE=InnoDB");
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.DEBUG, "MEMORY tables are looked for later", e);
+        }
     }
 
     private void run(boolean primary) {

@@ -75,6 +75,15 @@ record KeptCopies(
         }
     }
 
+    @Override
+    public List<String> uncopiedTables() throws DatabaseException {
+        try {
+            return UnloggedTables.find(own);
+        } catch (SQLException e) {
+            throw new DatabaseException(place + " does not answer (" + e.getMessage() + ")", e);
+        }
+    }
+
     private SeedWriter writer(OutputStream out) {
         return new SeedWriter(live.data(), () -> true, out);
     }

@@ -1,5 +1,7 @@
 package io.understudy.node.database.postgresql;
 
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
 import io.understudy.node.database.DatabasePlace;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -137,10 +139,15 @@ final class Sessions implements AutoCloseable {
      * @param limit for each address of the server; the first that answers is taken
      */
     Connection open(Duration limit) throws SQLException {
+        return openDatabase("postgres", limit);
+    }
+
+    /** Like {@link #open}, to another database of the server. */
+    Connection openDatabase(String database, Duration limit) throws SQLException {
         SQLException trouble = null;
         for (String host : hosts) {
             try {
-                return open(host, limit);
+                return open(host, database, limit);
             } catch (SQLException e) {
                 if (trouble == null) {
                     trouble = e;
@@ -152,7 +159,7 @@ final class Sessions implements AutoCloseable {
         throw trouble;
     }
 
-    private Connection open(String host, Duration limit) throws SQLException {
+    private Connection open(String host, String database, Duration limit) throws SQLException {
         String seconds = Long.toString(Math.max(1, (limit.toMillis() + 999) / 1000));
         Properties properties = new Properties();
         properties.setProperty("user", user);
@@ -170,12 +177,21 @@ final class Sessions implements AutoCloseable {
             properties.setProperty("preferQueryMode", "simple");
             properties.setProperty("assumeMinServerVersion", "13");
         }
-        properties.setProperty("options", replication ? UNLIMITED : UNLIMITED + ALONE);
+        String options = replication ? UNLIMITED : UNLIMITED + ALONE;
+        // The owner of another database must not get its functions called as superuser.
+        properties.setProperty(
+                "options",
+                database.equals("postgres") ? options : options + " -c search_path=pg_catalog");
         // Not through DriverManager, which only knows drivers of certain class loaders.
         Connection connection =
                 new org.postgresql.Driver()
                         .connect(
-                                "jdbc:postgresql://" + bracketed(host) + ":" + port + "/postgres",
+                                "jdbc:postgresql://"
+                                        + bracketed(host)
+                                        + ":"
+                                        + port
+                                        + "/"
+                                        + URLEncoder.encode(database, StandardCharsets.UTF_8),
                                 properties);
         if (connection == null) {
             throw new SQLException("the PostgreSQL driver does not know its own address form");

@@ -1,5 +1,7 @@
 package io.understudy.node.database.postgresql;
 
+import java.util.List;
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.host.process.ChildKind;
 import io.understudy.node.database.CommandGate;
@@ -30,7 +32,7 @@ final class Upkeep {
     /** After an attempt, whatever came of it. */
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
-    /** How often the two nodes' own settings are compared. */
+    /** How often the two nodes' own settings are compared, and unlogged tables looked for. */
     private static final Duration COMPARE = Duration.ofMinutes(1);
 
     /**
@@ -53,6 +55,7 @@ final class Upkeep {
     private volatile long compareAt;
     private volatile Optional<String> differs = Optional.empty();
     private volatile Optional<String> warning = Optional.empty();
+    private volatile List<String> unlogged = List.of();
     private volatile Optional<Waiting> waiting = Optional.empty();
 
     /** Settings that count from the next start on, and the process for which that was found. */
@@ -81,11 +84,12 @@ final class Upkeep {
     /** Looks whether there is something to do and has it done elsewhere; does not block. */
     void look(DatabaseRole role) {
         boolean standby = role == DatabaseRole.STANDBY;
+        boolean primary = role == DatabaseRole.PRIMARY;
         boolean wanted = settings.operators().isNews() || standby && settings.isOutgrown();
         if (wanted && isOver(dueAt)) {
             begin(() -> work(standby));
-        } else if ((standby || place.isAdopted()) && isOver(compareAt)) {
-            begin(this::compare);
+        } else if ((standby || primary || place.isAdopted()) && isOver(compareAt)) {
+            begin(() -> compare(primary));
         }
     }
 
@@ -111,13 +115,14 @@ final class Upkeep {
         }
     }
 
-    private void compare() {
+    private void compare(boolean primary) {
         try {
             Optional<Upstream> upstream = settings.follows();
             differs = upstream.isPresent() ? difference.find(upstream.get()) : Optional.empty();
             if (upstream.isEmpty() && place.isAdopted()) {
                 warning = own.run(ANSWER, connection -> AdoptedWarnings.find(place, connection));
             }
+            unlogged = primary ? UnloggedTables.find(own) : List.of();
         } catch (SQLException away) {
             LOG.log(
                     System.Logger.Level.DEBUG,
@@ -189,6 +194,7 @@ final class Upkeep {
                                 ("%s: %s as set now takes effect at the next start of this"
                                                 + " node's database; 'understudy switchover %s' does that with"
                                                 + " the shortest interruption")
-                                        .formatted(place, w.names(), place.instance()));
+                                        .formatted(place, w.names(), place.instance()))
+                .or(() -> UncopiedTables.notice(unlogged, "ALTER TABLE ... SET LOGGED"));
     }
 }

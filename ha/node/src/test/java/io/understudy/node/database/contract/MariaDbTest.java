@@ -88,6 +88,16 @@ class MariaDbTest extends AdoptionContract {
     }
 
     @Test
+    void aMemoryTableThatIsCreatedLaterIsNamed() throws Exception {
+        pair.pair();
+        alpha.sql("CREATE TABLE sessions (id int) ENGINE = MEMORY");
+        Wait.until(
+                "the notice",
+                LIMIT.plusMinutes(1),
+                () -> alpha.engine.observe().notice().orElse("").contains("app.sessions"));
+    }
+
+    @Test
     void theCheckNamesWhatIsOutsideTheGuarantee() throws Exception {
         alpha.site()
                 .admin(

@@ -1,5 +1,6 @@
 package io.understudy.node.database.postgresql;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,5 +80,27 @@ class KeptCopiesTest {
         assertTrue(at > 0, "the row is not in the copy");
         copy[at] ^= 1;
         return new ByteArrayInputStream(copy);
+    }
+
+    @Test
+    void unloggedTablesAreNamedForCopiesAndInTheStatus() throws Exception {
+        directory.toFile().setExecutable(true, false);
+        try (DatabasePair pair = new DatabasePair(directory, SharedBinaries.get(), PORT)) {
+            DatabasePair.Side alpha = pair.alpha;
+            alpha.engine.primary(new Epoch(2), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
+            alpha.execute(
+                    "CREATE TABLE t (id serial); CREATE UNLOGGED TABLE \"U u\" (id serial);"
+                            + " CREATE UNLOGGED SEQUENCE s");
+            String schema = alpha.ask("SELECT current_database() || '.public.'");
+            assertEquals(
+                    List.of(schema + "\"U u\"", schema + "s"),
+                    alpha.engine.keeper().orElseThrow().uncopiedTables().stream()
+                            .sorted()
+                            .toList());
+            Wait.until(
+                    "the notice",
+                    LIMIT.plusMinutes(1),
+                    () -> alpha.engine.observe().notice().orElse("").contains("U u"));
+        }
     }
 }
