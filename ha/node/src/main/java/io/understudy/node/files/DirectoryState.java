@@ -1,5 +1,6 @@
 package io.understudy.node.files;
 
+import io.understudy.core.text.ShellWord;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -59,7 +60,8 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     /** Fails unless the marker exists. */
     void requireMarker() throws IOException {
         if (!Files.isDirectory(marker(), NOFOLLOW_LINKS)) {
-            throw new PhrasedException(Phrase.of("heard.files-no-marker", root, MARKER));
+            throw new PhrasedException(
+                    Phrase.of("heard.files-no-marker", ShellWord.of(root), MARKER));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.cli.setup;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.Distribution;
@@ -116,7 +117,7 @@ final class HostFiles {
     boolean start(Role role, Path nodeFile, boolean wanted) {
         String kind = role == Role.WITNESS ? "witness" : "node";
         if (!wanted || !canStart()) {
-            console.say("setup.by-hand", kind, nodeFile);
+            console.say("setup.by-hand", kind, ShellWord.of(nodeFile));
             return false;
         }
         String unit = "understudy-" + kind + ".service";

@@ -1,5 +1,6 @@
 package io.understudy.cli.setup;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cluster.member.MemberDisk;
 import io.understudy.cli.node.DataDirectory;
 import io.understudy.cli.node.NodeSetup;
@@ -91,7 +92,9 @@ public final class JoinCommand implements Callable<Integer> {
             protection.showDrill(file);
             if (recover && !start) {
                 console.say(
-                        "join.recover", seat.role().equals("witness") ? "witness" : "node", file);
+                        "join.recover",
+                        seat.role().equals("witness") ? "witness" : "node",
+                        ShellWord.of(file));
             } else if (files.start(self.role(), file, start) && recover) {
                 awaitNode(NodeSetup.read(file, null, console));
             }

@@ -1,5 +1,6 @@
 package io.understudy.node.database.storage;
 
+import io.understudy.core.text.ShellWord;
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.host.process.Account;
 import java.io.IOException;
@@ -364,7 +365,7 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
             throw new IOException(
                     ("the databases' account cannot pass %s; move data.directory elsewhere or"
                                     + " chmod o+x %s")
-                            .formatted(directory, directory));
+                            .formatted(directory, ShellWord.of(directory)));
         }
         permissions.add(PosixFilePermission.OTHERS_EXECUTE);
         Files.setPosixFilePermissions(directory, permissions);
