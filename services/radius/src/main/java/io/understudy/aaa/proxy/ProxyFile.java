@@ -1,11 +1,8 @@
 package io.understudy.aaa.proxy;
 
 import io.understudy.aaa.packet.Dictionary;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.proxy.ProxySettings.Route;
 import io.understudy.aaa.proxy.ProxySettings.Server;
@@ -52,10 +49,7 @@ public final class ProxyFile {
     public static ProxySettings read(
             Path file, Set<String> ownRealms, boolean radSec, boolean federated) {
         try {
-            JsonNode root =
-                    new ObjectMapper(new YAMLFactory())
-                            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-                            .readTree(text(file));
+            JsonNode root = WrittenYaml.read(text(file));
             return new ProxyFile(file, radSec, federated)
                     .settings(new Section("the file", root), ownRealms);
         } catch (JsonProcessingException e) {
@@ -64,7 +58,7 @@ public final class ProxyFile {
                     "%s: invalid YAML or a repeated key near line %d; a realm with * needs quotes"
                             .formatted(file, line),
                     e);
-        } catch (IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         }
     }
@@ -255,16 +249,17 @@ public final class ProxyFile {
         }
 
         boolean flag(String key, boolean fallback) {
-            require(!node.has(key) || node.get(key).isBoolean(), "needs true or false for " + key);
-            return node.path(key).asBoolean(fallback);
+            Optional<Boolean> flag = WrittenYaml.flag(node.path(key).asText());
+            require(!node.has(key) || flag.isPresent(), "needs true or false for " + key);
+            return flag.orElse(fallback);
         }
 
         int number(String key, int fallback, int max) {
-            String text = text(key).orElse(Integer.toString(fallback));
+            int number = text(key).map(WrittenYaml::number).orElse(fallback);
             require(
-                    text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= max,
+                    number >= 1 && number <= max,
                     "needs a number from 1 to " + max + " for " + key);
-            return Integer.parseInt(text);
+            return number;
         }
     }
 }
