@@ -120,7 +120,7 @@ class AdoptedDataIT {
                 pair.awaitOutput(ALPHA, "understudy events", "has recovered");
                 load.assertNothingLost();
 
-                assertEquals(ALPHA, pair.awaitRedundancy());
+                pair.awaitReady("site");
                 hosts.type(ALPHA, "echo later > /srv/site/later.dat; understudy files sync site");
                 assertHasFiles(BETA, files(ALPHA));
 

@@ -169,6 +169,32 @@ class ServiceHealthIT {
     }
 
     @Test
+    void radiusThatCannotRestartMovesTheInstanceOnce() throws IOException {
+        cluster.apply(group("").replace("failover: manual", "failover: automatic"));
+        Path settings = files.resolve("radius.properties");
+        Path aside = files.resolve("radius.aside");
+        try {
+            awaitHealthy();
+            cluster.awaitWhole(Layout.ALPHA);
+            Files.move(settings, aside);
+            Host.signal("KILL", service("radius").orElseThrow().pid());
+
+            cluster.awaitWhole(Layout.BETA);
+            assertEquals(
+                    "CRITICAL_SERVICE_DOWN", cluster.instance(Layout.BETA).orElseThrow().reason());
+            assertEquals("FAILED", service("radius").orElseThrow().condition());
+        } finally {
+            if (Files.exists(aside)) {
+                Files.move(aside, settings);
+            }
+            // A change of the group also has a failed service tried again at once.
+            cluster.apply(group(""));
+            awaitHealthy();
+            cluster.bringHome();
+        }
+    }
+
+    @Test
     @Tag("slow")
     void portInUseOnTheStandbyIsReportedWithItsLog() throws IOException {
         String radius = "instances/" + Layout.INSTANCE + "/services/radius/";
@@ -325,7 +351,10 @@ class ServiceHealthIT {
         }
     }
 
-    /** Returns the group file with all four services, one of which may get too little memory. */
+    /**
+     * Returns the group file with all four services, one of which may get too little memory.
+     * Failover is manual, so that a fault stays on the active node.
+     */
     private static String group(String starved) throws IOException {
         StringBuilder services = new StringBuilder();
         for (String name : SERVICES) {
@@ -345,6 +374,7 @@ class ServiceHealthIT {
         }
         return Files.readString(cluster.layout().groupFile())
                 .replace("timers: fast", "timers: { start-limit: 2m }")
+                .replace("failover: automatic", "failover: manual")
                 .replace("    databases:\n", services + "    databases:\n");
     }
 

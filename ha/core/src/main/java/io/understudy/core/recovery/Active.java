@@ -45,6 +45,7 @@ final class Active {
         Pinning.duties(t);
         forgetFailures(t);
         Fulfilment.whileActive(t);
+        ServiceFailover.duties(t);
         goHome(t);
     }
 
@@ -187,6 +188,7 @@ final class Active {
                 || !away
                 || asked
                 || Holding.handsOff(t)
+                || ServiceFailover.holdsBackFailback(t)
                 || refusal(t, t.rules.goesHomeOnlyInSync()).isPresent()) {
             t.s.homeReadySince = Optional.empty();
             return;
@@ -199,6 +201,7 @@ final class Active {
                 && t.ledgerIdle()
                 && t.s.phase == Phase.ACTIVE
                 && PlannedMove.mayRetry(t)) {
+            ServiceFailover.failsBack(t);
             PlannedMove.begin(t, Reason.AUTOMATIC_FALLBACK, false);
         }
     }

@@ -1,5 +1,7 @@
 package io.understudy.core.recovery;
 
+import io.understudy.core.service.ServiceCondition;
+import java.util.Map;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.LeaseOutcome;
@@ -79,9 +81,25 @@ public sealed interface Event {
      * @param databasePrimary whether its copies take writes
      * @param failed whether a start failed there and has not succeeded since, or what runs there
      *     failed
+     * @param onBoth the condition there of each service that runs on both nodes, by name
      */
-    record PeerReport(Phase phase, boolean able, boolean databasePrimary, boolean failed)
+    record PeerReport(
+            Phase phase,
+            boolean able,
+            boolean databasePrimary,
+            boolean failed,
+            Map<String, ServiceCondition> onBoth)
             implements Event {
+        /** Copies the map. */
+        public PeerReport {
+            onBoth = Map.copyOf(onBoth);
+        }
+
+        /** Of an instance without services that run on both nodes. */
+        public PeerReport(Phase phase, boolean able, boolean databasePrimary, boolean failed) {
+            this(phase, able, databasePrimary, failed, Map.of());
+        }
+
         /** Of a peer on which nothing has failed. */
         public PeerReport(Phase phase, boolean able, boolean databasePrimary) {
             this(phase, able, databasePrimary, false);

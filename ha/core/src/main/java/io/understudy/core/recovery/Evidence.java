@@ -40,6 +40,7 @@ import java.util.Set;
  * @param homeReadyFor how long the home node has been ready to take the instance back
  * @param lastCopyFailed whether a failed last copy holds back the automatic failback
  * @param standbyBehind whether the standby's backlog does
+ * @param failsAtHome whether a service that fails on the home node does
  * @param replication how the copies stand, meaningful while active
  * @param degraded what failed while active
  * @param retryIn when what failed is tried again by itself
@@ -68,6 +69,7 @@ public record Evidence(
         Optional<Duration> homeReadyFor,
         boolean lastCopyFailed,
         boolean standbyBehind,
+        boolean failsAtHome,
         Replication replication,
         Optional<Reason> degraded,
         Optional<Duration> retryIn,
@@ -100,6 +102,7 @@ public record Evidence(
                 s.homeReadySince.map(now::since),
                 s.copyRetry != PlannedMove.Retry.FREE && !s.standbyBehind,
                 s.copyRetry != PlannedMove.Retry.FREE && s.standbyBehind,
+                active && ServiceFailover.holdsBackFailback(t),
                 s.replication,
                 s.degraded,
                 retry(settings, s, now),

@@ -185,6 +185,7 @@ final class LeaseKeeping {
         t.s.claimAcceptsLoss = false;
         t.s.move = Optional.empty();
         PlannedMove.reset(t);
+        ServiceFailover.reset(t);
         t.s.stage = Stage.RECORD;
         t.s.replication = Replication.ALONE;
         t.s.degraded = Optional.empty();

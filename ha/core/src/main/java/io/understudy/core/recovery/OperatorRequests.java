@@ -63,6 +63,10 @@ final class OperatorRequests {
 
     private static void moveIf(Turn t, Event.Operator asked, boolean sensible) {
         Optional<Refusal> why = !sensible ? Optional.of(Refusal.ALREADY_THERE) : Active.refusal(t);
+        boolean checked = !asked.acceptLoss() && !asked.beforeStop() && t.s.degraded.isEmpty();
+        if (why.isEmpty() && checked && ServiceFailover.hasFailedAtPeer(t)) {
+            why = Optional.of(Refusal.PEER_NOT_ABLE);
+        }
         if (why.isEmpty() && (!t.stepIdle() || !t.ledgerIdle())) {
             why = Optional.of(Refusal.BUSY);
         }

@@ -120,6 +120,11 @@ class Rules {
         return true;
     }
 
+    /** An instance that moved because of a failed service does not move straight back. */
+    boolean movesOnlyOnce() {
+        return true;
+    }
+
     /** A tenure that begins with an accepted loss says so in the ledger. */
     boolean recordsAcceptedLoss() {
         return true;

@@ -130,6 +130,14 @@ public final class Situation implements Cloneable {
     Moment followDue;
     Optional<Moment> peerPrimarySince = Optional.empty();
 
+    // Services that run on both nodes, while this node is active.
+    Optional<Moment> onBothDownSince = Optional.empty();
+    Optional<Moment> onBothWellSince = Optional.empty();
+    boolean onBothProven;
+
+    /** When this node last began an automatic failback of such services; outlives the tenure. */
+    Optional<Moment> failedBackAt = Optional.empty();
+
     // A planned move that waits for the standby.
     Optional<CatchUp.Wait> catchUp = Optional.empty();
 

@@ -68,6 +68,9 @@ final class Bench {
     /** False: the instance has addresses and a database only. */
     boolean watchesService = true;
 
+    /** Further services, as observed here. */
+    List<ServiceFacts> onBoth = List.of();
+
     final Set<Step> failing = EnumSet.noneOf(Step.class);
     StepOutcome failure = StepOutcome.FAILED;
 
@@ -158,8 +161,8 @@ final class Bench {
                                                 ? Optional.empty()
                                                 : Optional.of("does not answer"),
                                         Optional.empty()))));
-        post(
-                new Event.Services(
+        List<ServiceFacts> services =
+                new ArrayList<>(
                         List.of(
                                 new ServiceFacts(
                                         "web",
@@ -174,7 +177,9 @@ final class Bench {
                                         dataVolume,
                                         0,
                                         Optional.empty(),
-                                        Optional.empty()))));
+                                        Optional.empty())));
+        services.addAll(onBoth);
+        post(new Event.Services(services));
     }
 
     void post(Event event) {

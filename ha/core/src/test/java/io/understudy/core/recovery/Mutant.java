@@ -197,6 +197,15 @@ public enum Mutant {
                             return false;
                         }
                     }),
+    /** Moves back and forth for a service that fails wherever it is active. */
+    MOVES_BACK_AND_FORTH(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean movesOnlyOnce() {
+                            return false;
+                        }
+                    }),
     /** Does not record that a tenure began with an accepted loss. */
     FORGETS_AN_ACCEPTED_LOSS(
             () ->

@@ -168,6 +168,27 @@ final class Checks {
         }
     }
 
+    /**
+     * I13: a failed service that runs on both nodes moves the instance only with automatic
+     * failover, and never straight back. No schedule lasts long enough for a second move.
+     */
+    private void serviceMove(SimNode node, Situation before, Decision decision) {
+        boolean moves =
+                decision.effects().stream()
+                        .anyMatch(
+                                e ->
+                                        e instanceof Effect.Tell t
+                                                && t.code() == EventCode.SERVICE_FAILED
+                                                && "radius".equals(t.details().get("why")));
+        boolean back =
+                before.ledger()
+                        .filter(entry -> entry.reason().name().endsWith("CRITICAL_SERVICE_DOWN"))
+                        .isPresent();
+        if (moves && (back || !sim.automatic)) {
+            throw new Violation(node.name + " must not move the instance for its failed service");
+        }
+    }
+
     /** I8: the parts of a move follow one another and add up to the whole. */
     void moved(Move move) {
         long sum = move.course().stream().mapToLong(p -> move.took(p).orElseThrow()).sum();
@@ -280,6 +301,7 @@ final class Checks {
         goingOn(node, before, decision);
         silentDatabase(node, before, event, decision);
         recovered(node, decision);
+        serviceMove(node, before, decision);
         plannedMove(node, before, event, decision);
         Situation after = decision.situation();
         boolean known = before.onHold() && after.onHold();

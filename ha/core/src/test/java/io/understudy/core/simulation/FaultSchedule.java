@@ -45,7 +45,33 @@ final class FaultSchedule {
         if (sim.continues && sim.policy.nextInt(3) > 0) {
             end = Math.max(end, oneAfterAnother(from) + Duration.ofSeconds(6).toNanos());
         }
-        return Math.max(end, slowTransaction(from)) + 1;
+        return Math.max(Math.max(end, radiusFails(from)), slowTransaction(from)) + 1;
+    }
+
+    /** The service that runs on both nodes fails on alpha, on both, or wherever it is active. */
+    private long radiusFails(long from) {
+        if (!sim.onBoth) {
+            return from;
+        }
+        SplittableRandom random = new SplittableRandom(sim.seed ^ 0x1812L);
+        long start = from + Duration.ofMillis(random.nextInt(10_000)).toNanos();
+        Duration lasts = Duration.ofMillis(random.nextInt(2_000, 12_000));
+        int kind = random.nextInt(3);
+        for (SimNode node : List.of(sim.alpha, sim.beta)) {
+            during(
+                    start,
+                    lasts,
+                    () -> {
+                        world.tell("radius fails in way " + kind);
+                        node.radiusFails = kind == 1 || (kind == 0 && node == sim.alpha);
+                        node.radiusFailsWhileActive = kind == 2;
+                    },
+                    () -> {
+                        node.radiusFails = false;
+                        node.radiusFailsWhileActive = false;
+                    });
+        }
+        return start + lasts.toNanos();
     }
 
     /** A switchover meets a slow transaction, committed just before or after the check. */

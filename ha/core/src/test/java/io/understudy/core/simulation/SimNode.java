@@ -1,5 +1,6 @@
 package io.understudy.core.simulation;
 
+import java.util.Map;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
@@ -55,6 +56,11 @@ final class SimNode extends SimHost {
     boolean volumeSeenBad;
 
     boolean startsFail;
+
+    /** The service that runs on both nodes fails here: always, or only while the node is active. */
+    boolean radiusFails;
+
+    boolean radiusFailsWhileActive;
     Epoch servingEpoch = Epoch.NONE;
 
     // The guard.
@@ -419,11 +425,7 @@ final class SimNode extends SimHost {
             post(new Event.Databases(sim.data.present() ? List.of(facts()) : List.of()));
             volumeSeenBad = volumeBad || diskHungFor(VOLUME_NANOS);
             serviceBroken &= !sim.bare;
-            post(
-                    new Event.Services(
-                            sim.bare
-                                    ? List.of(volume(), dataVolume())
-                                    : List.of(service(), volume(), dataVolume())));
+            post(new Event.Services(services()));
         }
         world.after(Duration.ofMillis(200), () -> observe(born));
     }
@@ -492,6 +494,24 @@ final class SimNode extends SimHost {
         return new ServiceFacts("web", true, condition, 0, Optional.empty(), Optional.empty());
     }
 
+    ServiceCondition radius() {
+        boolean fails = radiusFails || (radiusFailsWhileActive && servicesUp);
+        return fails ? ServiceCondition.FAILED : ServiceCondition.RUNNING;
+    }
+
+    private List<ServiceFacts> services() {
+        List<ServiceFacts> all = new ArrayList<>(List.of(volume(), dataVolume()));
+        if (!sim.bare) {
+            all.add(0, service());
+        }
+        if (sim.onBoth) {
+            all.add(
+                    new ServiceFacts(
+                            "radius", false, radius(), 0, Optional.empty(), Optional.empty()));
+        }
+        return all;
+    }
+
     private ServiceFacts volume() {
         ServiceCondition condition = volumeBad ? ServiceCondition.FAILED : ServiceCondition.RUNNING;
         return new ServiceFacts("disk", true, condition, 0, Optional.empty(), Optional.empty());
@@ -508,6 +528,11 @@ final class SimNode extends SimHost {
 
     Event.PeerReport report() {
         boolean up = copy.role == DatabaseRole.PRIMARY;
-        return new Event.PeerReport(situation.phase(), situation.able(), up, situation.failed());
+        return new Event.PeerReport(
+                situation.phase(),
+                situation.able(),
+                up,
+                situation.failed(),
+                sim.onBoth ? Map.of("radius", radius()) : Map.of());
     }
 }

@@ -73,6 +73,9 @@ public final class Simulation {
     /** No service is watched, so no observation shows whether the addresses are up. */
     final boolean bare;
 
+    /** A service runs on both nodes, and fails at times. */
+    final boolean onBoth;
+
     final Set<String> openRequests = new HashSet<>();
     final Set<String> moves = new HashSet<>();
     long holdUntil;
@@ -107,6 +110,7 @@ public final class Simulation {
         this.data = continues && policy.nextInt(3) == 0 ? Settings.Data.NONE : usual;
         this.lastCopy = new SplittableRandom(seed ^ 0xc01d).nextInt(4) == 0;
         this.bare = data.present() && !guarded && new SplittableRandom(seed ^ 0xba2e).nextBoolean();
+        this.onBoth = new SplittableRandom(seed ^ 0xb07).nextInt(5) == 0;
         this.alpha = new SimNode(this, "alpha", recovery("alpha", timers));
         this.beta = new SimNode(this, "beta", recovery("beta", timers));
         this.witness = new SimHost(world, "witness");

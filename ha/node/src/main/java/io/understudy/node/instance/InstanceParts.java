@@ -137,6 +137,12 @@ public final class InstanceParts implements AutoCloseable {
         return configured.services().stream().anyMatch(s -> s.runs() == RunsOn.BOTH);
     }
 
+    /** Returns whether the service of that name runs on both nodes. */
+    public boolean runsOnBoth(String service) {
+        return configured.services().stream()
+                .anyMatch(s -> s.runs() == RunsOn.BOTH && s.name().equals(service));
+    }
+
     /** Tells those services who serves, at which addresses, and where the databases are. */
     public void tell(Optional<NodeName> active) {
         if (!hasOnBoth()) {

@@ -1,5 +1,8 @@
 package io.understudy.node.recovery;
 
+import io.understudy.core.view.ClusterView;
+import io.understudy.core.service.ServiceCondition;
+import java.util.HashMap;
 import java.util.function.Predicate;
 import io.understudy.cluster.casting.CastingService;
 import io.understudy.cluster.heartbeat.HeartbeatListener;
@@ -245,6 +248,9 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         }
         if (another) {
             meet(loop, settings);
+        } else if (changed && !settings.alone() && loop.situation().contact() == Contact.HEARD) {
+            // The peer may have reported a new service before this node knew of it.
+            around.peering().reports().of(settings.peer()).ifPresent(this::reported);
         }
         if (unsettled) {
             around.workers().execute(made::settle);
@@ -356,9 +362,24 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                         loop.parts().builtInServices().setPeerServices(of.services());
                         loop.reported(
                                 new Event.PeerReport(
-                                        of.phase(), of.able(), of.databasePrimary(), of.failed()));
+                                        of.phase(),
+                                        of.able(),
+                                        of.databasePrimary(),
+                                        of.failed(),
+                                        onBoth(loop, of)));
                     }
                 });
+    }
+
+    private static Map<String, ServiceCondition> onBoth(
+            InstanceLoop loop, NodeReport.OfInstance peer) {
+        Map<String, ServiceCondition> conditions = new HashMap<>();
+        for (ClusterView.Service service : peer.services()) {
+            if (loop.parts().runsOnBoth(service.name())) {
+                conditions.put(service.name(), ServiceCondition.valueOf(service.condition()));
+            }
+        }
+        return conditions;
     }
 
     /** Returns when this process was there for its peers, at the latest: proof came before. */
