@@ -21,6 +21,10 @@ public record PartDatabase(
 
     private static final String PATIENCE = "5";
 
+    /** The server soon ends the session of a daemon that has vanished, and so frees its locks. */
+    private static final String SHORT_TIMEOUTS =
+            "-c tcp_keepalives_idle=1 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3 -c tcp_user_timeout=3000";
+
     /** Which copies will do. */
     public enum Wanted {
         /** The one that takes changes. */
@@ -56,6 +60,7 @@ public record PartDatabase(
         properties.setProperty("loginTimeout", PATIENCE);
         properties.setProperty("socketTimeout", "20");
         properties.setProperty("tcpKeepAlive", "true");
+        properties.merge("options", SHORT_TIMEOUTS, (own, timeouts) -> timeouts + " " + own);
         properties.setProperty("reWriteBatchedInserts", "true");
         properties.setProperty("ApplicationName", program);
         if (!passwordFile.isEmpty()) {

@@ -266,6 +266,11 @@ final class PostgresSettings {
         // Before what operators set: clients may know a certificate of theirs.
         lines.add("ssl_cert_file = " + quoted(key.file().toString()));
         lines.add("ssl_key_file = " + quoted(key.file().toString()));
+        // A client that has vanished is given up after two minutes. There is no tcp_user_timeout,
+        // which would also end one that reads slowly.
+        lines.add("tcp_keepalives_idle = 60");
+        lines.add("tcp_keepalives_interval = 10");
+        lines.add("tcp_keepalives_count = 6");
         lines.addAll(operators.includes());
         lines.add("listen_addresses = '" + place.listenAddresses() + "'");
         lines.add("unix_socket_directories = ''");
@@ -279,10 +284,7 @@ final class PostgresSettings {
         // A silent partner is given up before the lease's timers have to.
         lines.add("wal_sender_timeout = 2s");
         lines.addAll(RECEIVER);
-        lines.add("tcp_keepalives_idle = 1");
-        lines.add("tcp_keepalives_interval = 1");
-        lines.add("tcp_keepalives_count = 3");
-        lines.add("tcp_user_timeout = 3000");
+
         // In the copy's own directory: what a killed server leaves behind goes with it.
         lines.add("dynamic_shared_memory_type = mmap");
         lines.add("logging_collector = off");

@@ -26,6 +26,10 @@ final class Sessions implements AutoCloseable {
             "-c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0"
                     + " -c default_transaction_read_only=off";
 
+    /** The session of a node that has vanished must soon give up its locks. */
+    private static final String SHORT_TIMEOUTS =
+            " -c tcp_keepalives_idle=1 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3 -c tcp_user_timeout=3000";
+
     /** Limits that older versions lack, and would refuse as options of a connection. */
     private static final String NEWER_LIMITS_OFF =
             "SELECT set_config(name, '0', false)"
@@ -177,7 +181,8 @@ final class Sessions implements AutoCloseable {
             properties.setProperty("preferQueryMode", "simple");
             properties.setProperty("assumeMinServerVersion", "13");
         }
-        String options = replication ? UNLIMITED : UNLIMITED + ALONE;
+        String options =
+                UNLIMITED + (encrypted ? SHORT_TIMEOUTS : "") + (replication ? "" : ALONE);
         // The owner of another database must not get its functions called as superuser.
         properties.setProperty(
                 "options",

@@ -2,15 +2,20 @@ package io.understudy.node.database.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.process.StopMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyOut;
 
 /** The contract, with the PostgreSQL that Understudy brings. */
 @Tag("full")
@@ -47,5 +52,25 @@ class BundledPostgresTest extends EngineContract {
         alpha.promote(epoch + 1);
         beta.follow(epoch + 1, lossEpoch);
         return aside;
+    }
+
+    @Test
+    @Tag("full")
+    void aClientThatPausesInALargeResultGetsAllOfIt() throws Exception {
+        alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, EnginePair.LIMIT);
+        try (Connection connection = alpha.connect()) {
+            CopyOut copy =
+                    connection
+                            .unwrap(PGConnection.class)
+                            .getCopyAPI()
+                            .copyOut(
+                                    "COPY (SELECT repeat('x', 1000) FROM generate_series(1, 50000)) TO STDOUT");
+            TimeUnit.SECONDS.sleep(6);
+            int rows = 0;
+            while (copy.readFromCopy() != null) {
+                rows++;
+            }
+            assertEquals(50_000, rows);
+        }
     }
 }

@@ -270,7 +270,9 @@ class SettingsTest {
     @Test
     void the_table_of_settings_is_PostgreSQLs_own() throws Exception {
         List<String> wrong = new ArrayList<>();
-        String written = Files.readString(alpha.root().resolve("settings/postgresql.conf"));
+        String file = Files.readString(alpha.root().resolve("settings/postgresql.conf"));
+        // What comes earlier is a default, which operators may override.
+        String written = file.substring(file.indexOf("\nlisten_addresses"));
         for (DatabaseSetting setting : DatabaseSettings.all().values()) {
             String is =
                     alpha.ask(
