@@ -25,8 +25,15 @@ public final class MariaDbInspection {
     /** Options under which the standby would not get everything. */
     private static final Pattern UNSUPPORTED =
             Pattern.compile(
-                    "binlog_(do|ignore)_db|replicate_(wild_)?(do|ignore|rewrite)_\\w+|skip_grant_tables|skip_ssl"
-                            + "|innodb_(data_home_dir|log_group_home_dir|undo_directory)|aria_log_dir_path");
+                    "binlog_(do|ignore)_db|replicate_(wild_)?(do|ignore|rewrite)_\\w+|skip_grant_tables|skip_ssl");
+
+    /** Options that can place the server's own files outside the data directory. */
+    private static final List<String> DIRECTORIES =
+            List.of(
+                    "aria_log_dir_path",
+                    "innodb_data_home_dir",
+                    "innodb_log_group_home_dir",
+                    "innodb_undo_directory");
 
     private static final String TABLES =
             """
@@ -100,6 +107,7 @@ public final class MariaDbInspection {
             unsupported.add("wsrep_on");
         }
         found.problemWith("adopt.options", unsupported);
+        found.problemWith("adopt.outside-files", filesOutside());
         if (options.hasBinlog()) {
             found.warning("heard.check-own-binlog");
         }
@@ -115,6 +123,21 @@ public final class MariaDbInspection {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    private List<String> filesOutside() throws IOException {
+        Path data = found.layout().data();
+        List<String> outside = new ArrayList<>();
+        for (String option : DIRECTORIES) {
+            Path directory = data.resolve(options.get(option).orElse(""));
+            if (!Files.exists(directory) || !Files.isSameFile(directory, data)) {
+                outside.add(option + " = " + directory);
+            }
+        }
+        options.get("innodb_data_file_path")
+                .filter(files -> files.contains("/"))
+                .ifPresent(files -> outside.add("innodb_data_file_path = " + files));
+        return outside;
     }
 
     private void checkServer(int port) throws IOException, InterruptedException {
