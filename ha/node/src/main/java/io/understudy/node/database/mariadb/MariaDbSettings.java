@@ -116,6 +116,8 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
                 "relay_log_purge = ON",
                 "max_relay_log_size = 16M",
                 "slave_net_timeout = 3",
+                // A full dump drops this table, in which the applier records every transaction.
+                "replicate_ignore_table = mysql.gtid_slave_pos",
                 "rpl_semi_sync_master_enabled = OFF",
                 "rpl_semi_sync_master_wait_point = AFTER_SYNC",
                 "rpl_semi_sync_master_wait_no_slave = ON",

@@ -59,6 +59,20 @@ class AdoptedPostgresTest extends AdoptionContract {
     }
 
     @Override
+    List<Administration.Task> administration() {
+        return List.of(
+                Administration.Task.sql(false, "VACUUM (FULL, ANALYZE) items"),
+                Administration.Task.sql(
+                        true, "CHECKPOINT; SELECT pg_reload_conf(), pg_stat_reset()"),
+                Administration.Task.sql(
+                        false,
+                        "ALTER TABLE items ALTER id TYPE bigint USING id + 0; SELECT pg_sleep(2)"),
+                Administration.Task.sql(
+                        false,
+                        "ALTER ROLE app PASSWORD 'secret'; ALTER ROLE understudy_admin PASSWORD 'new'; ALTER ROLE understudy_replicator PASSWORD 'new'"));
+    }
+
+    @Override
     void deleteLogs(EnginePair.Node primary) throws Exception {
         primary.site().admin("SELECT pg_drop_replication_slot('understudy_beta')");
         for (int i = 0; i < 7; i++) {

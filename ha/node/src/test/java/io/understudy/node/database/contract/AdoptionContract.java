@@ -43,6 +43,9 @@ abstract class AdoptionContract extends EngineContract {
     /** Returns the statement that ends the node's own connections. */
     abstract String endOwnConnections();
 
+    /** Returns the engine's maintenance, a long ALTER and a change of passwords. */
+    abstract List<Administration.Task> administration();
+
     ServerSurvey survey(EnginePair.Node node) throws InterruptedException {
         return Inspection.survey(
                 "shop", node.place.database(), node == alpha, node.children, node.site().checks());
@@ -171,5 +174,25 @@ abstract class AdoptionContract extends EngineContract {
         }
         alpha.awaitEvents(DatabaseEvent.Code.DATABASE_NORMAL, 1);
         assertEquals(1, alpha.reported(DatabaseEvent.Code.DATABASE_DEGRADED).size());
+    }
+
+    /** Another order runs with {@code -Dunderstudy.seed=N}. */
+    @Test
+    void administrationBetweenFailoversLosesNoAcknowledgedRow() throws Exception {
+        Path before = directory.resolve("before-adoption.sql");
+        Path after = directory.resolve("after-adoption.sql");
+        alpha.site().dump(before);
+        pair.pair();
+        alpha.site().dump(after);
+        List<Administration.Task> tasks = new ArrayList<>(administration());
+        for (Path dump : List.of(before, after)) {
+            tasks.add(
+                    new Administration.Task(
+                            dump.getFileName().toString(),
+                            false,
+                            node -> node.site().restore(dump)));
+        }
+
+        new Administration(pair, Long.getLong("understudy.seed", 1)).run(tasks);
     }
 }

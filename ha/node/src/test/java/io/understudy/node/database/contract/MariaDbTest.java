@@ -65,6 +65,21 @@ class MariaDbTest extends AdoptionContract {
     }
 
     @Override
+    List<Administration.Task> administration() {
+        String maintenance =
+                "FLUSH PRIVILEGES; FLUSH LOGS; ANALYZE TABLE items; OPTIMIZE TABLE items";
+        return List.of(
+                Administration.Task.sql(false, maintenance),
+                Administration.Task.sql(true, maintenance),
+                Administration.Task.sql(
+                        false,
+                        "LOCK TABLES items WRITE; ALTER TABLE items FORCE, ALGORITHM = COPY; DO sleep(2)"),
+                Administration.Task.sql(
+                        false,
+                        "ALTER USER app IDENTIFIED BY 'secret', understudy_replicator IDENTIFIED BY 'new', understudy_admin@localhost IDENTIFIED BY 'new'"));
+    }
+
+    @Override
     void deleteLogs(EnginePair.Node primary) throws Exception {
         Wait.until(
                 "the purge",
@@ -361,5 +376,44 @@ class MariaDbTest extends AdoptionContract {
         beta.follow(1, 0);
 
         Wait.until("every row", LIMIT, () -> beta.sql("SELECT id FROM items").size() == 20);
+    }
+
+    @Test
+    void theCheckRefusesOnlyDirectoriesOutsideTheData() throws Exception {
+        alpha.site()
+                .configure(
+                        "innodb_data_home_dir = "
+                                + alpha.data()
+                                + "/\ninnodb_undo_directory = ./\n");
+        assertEquals(List.of(), survey(alpha).problems());
+
+        alpha.site().configure("innodb_log_group_home_dir = " + directory + "\n");
+
+        String problems = text(survey(alpha).problems());
+        assertTrue(
+                problems.contains(
+                        ": innodb_log_group_home_dir = "
+                                + directory
+                                + "; shut the server down cleanly, move"),
+                problems);
+    }
+
+    @Test
+    void aWriteWhileADumpReplacesThePositionTableReachesTheStandby() throws Exception {
+        pair.pair();
+        alpha.site()
+                .admin(
+                        """
+            CREATE TABLE saved LIKE mysql.gtid_slave_pos; USE mysql; DROP TABLE IF EXISTS gtid_slave_pos;
+            INSERT INTO app.items VALUES (1); CREATE TABLE gtid_slave_pos LIKE app.saved
+            """);
+        alpha.kill();
+
+        beta.promote(2);
+        beta.sql("INSERT INTO items VALUES (2)");
+        alpha.follow(2, 0);
+
+        Wait.until("both rows", LIMIT, () -> alpha.sql("SELECT id FROM items").size() == 2);
+        assertEquals(List.of("1", "2"), beta.sql("SELECT id FROM items ORDER BY id"));
     }
 }
