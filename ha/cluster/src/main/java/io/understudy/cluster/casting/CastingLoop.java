@@ -311,7 +311,7 @@ final class CastingLoop {
         ArbiterAnswer answer = answerTo(request);
         LOG.log(
                 System.Logger.Level.INFO,
-                "The arbiter's answer for term {0}: {1}",
+                "The arbiter''s answer for term {0}: {1}",
                 request.term(),
                 answer);
         step(() -> member.answered(answer));

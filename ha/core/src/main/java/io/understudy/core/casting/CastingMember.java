@@ -48,6 +48,7 @@ public final class CastingMember {
     private Moment idleSince;
     private Moment servedAt;
     private boolean needsNewTerm;
+    private boolean failedWithoutGateway;
     private boolean diskFailed;
     private boolean stopping;
 
@@ -217,6 +218,7 @@ public final class CastingMember {
         queued = Optional.empty();
 
         diskFailed = false;
+        failedWithoutGateway = false;
         peer.recordChanged(facts.now(), record.role() == TOGETHER && isKeeper());
     }
 
@@ -257,6 +259,8 @@ public final class CastingMember {
             return;
         }
         needsNewTerm = true;
+        failedWithoutGateway =
+                answer == ArbiterAnswer.UNAVAILABLE && facts.gatewaySince().isEmpty();
         boolean urgent =
                 asked.probeAddresses() || (record.arbiter() == Arbiter.SHARE && !asked.pastLease());
         nextRequest = facts.now().plus(urgent ? RETRY : SLOW_RETRY);
@@ -286,14 +290,18 @@ public final class CastingMember {
                 && ArbiterSchedule.isDue(record.arbiter(), goesFirst, waited(), facts);
     }
 
-    /** With a share, a node without its gateway asks last, so that a connected node wins. */
+    /**
+     * With a share, a node without its gateway asks last, so that a connected node wins. It asks
+     * once only: if the share is down, the other node may be waiting for it too.
+     */
     private boolean yieldsToConnectedPeer() {
         return record.arbiter() == Arbiter.SHARE
                 && facts.gatewaySince().isEmpty()
                 && peer.hadGateway()
                 && !peer.isWithdrawn(facts.now())
-                && !ArbiterSchedule.isDueWithoutGateway(
-                        record.arbiter(), absence(), facts.now().since(servedAt), facts);
+                && (failedWithoutGateway
+                        || !ArbiterSchedule.isDueWithoutGateway(
+                                record.arbiter(), absence(), facts.now().since(servedAt), facts));
     }
 
     /** Nobody is fenced for a silence during which this node had lost its gateway. */

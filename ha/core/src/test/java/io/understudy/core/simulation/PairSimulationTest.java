@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two nodes without a witness under fault schedules. {@code -Dunderstudy.pair-seeds=N} sets how
@@ -183,15 +184,21 @@ class PairSimulationTest {
         }
     }
 
-    @Test
-    void withAShareTheNodeThatStillHasItsGatewayWins() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withAShareTheNodeThatStillHasItsGatewayWins(boolean shareFailsAtFirst) {
         for (long seed = 1; seed <= 50; seed++) {
             PairSimulation sim = settled(seed, Scenario.SHARE);
 
             sim.alpha.gatewayLost = true;
             sim.world.cut("alpha", "beta");
             sim.world.cut("beta", "alpha");
-            sim.pass(sim.timers.lease().plusSeconds(5));
+            sim.alpha.casting.arbiterLost = shareFailsAtFirst;
+            sim.beta.casting.arbiterLost = shareFailsAtFirst;
+            sim.pass(sim.timers.lease().plus(sim.world.between(5_000, 7_000)));
+            sim.alpha.casting.arbiterLost = false;
+            sim.beta.casting.arbiterLost = false;
+            sim.pass(Duration.ofSeconds(3));
 
             assertEquals(CastingRole.ALONE, sim.beta.casting.record.role(), "seed " + seed);
         }

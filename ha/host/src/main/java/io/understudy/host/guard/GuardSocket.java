@@ -116,7 +116,7 @@ public final class GuardSocket implements AutoCloseable {
         } catch (IOException | IllegalArgumentException e) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "the server's line to its guard broke: {0}",
+                    "the server''s line to its guard broke: {0}",
                     e.getMessage());
         } catch (RuntimeException e) {
             // The next server needs a guard as well: this thread goes on, whatever went wrong.
