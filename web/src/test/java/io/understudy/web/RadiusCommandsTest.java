@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -147,7 +148,8 @@ class RadiusCommandsTest {
                 INSERT INTO radacct (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime, acctstoptime)
                   SELECT id, id, 'pat', '127.8.0.1', now() - interval '50 d', now() - days * interval '1 d'
                   FROM (VALUES ('open', NULL), ('moved', NULL), ('recent', 20), ('past', 40)) s (id, days);
-                INSERT INTO radippool (pool_name, framedipaddress, expiry_time) VALUES ('vpn', '10.8.0.1', '2020-01-01');
+                INSERT INTO radippool (pool_name, framedipaddress, expiry_time) VALUES ('vpn', '10.8.0.1', '2020-01-01'),
+                  ('vpn', '10.8.0.2', '2020-01-01');
                 """);
         String source =
                 IMPORT
@@ -156,11 +158,12 @@ class RadiusCommandsTest {
                         + "/postgres?currentSchema=site";
         assertContains(
                 command.run(source),
-                "Users: 2. Groups: 1. Clients: 1. Sessions: 3. Pool addresses: 1.");
+                "Users: 2. Groups: 1. Clients: 1. Sessions: 3. Pool addresses: 2.");
         radius.query(
                 """
                 UPDATE site.radcheck SET value = 'new' WHERE value = 'old';
                 UPDATE site.radacct SET acctsessiontime = 5;
+                DELETE FROM site.radippool WHERE framedipaddress = '10.8.0.2';
                 UPDATE site.radippool SET username = 'pat', expiry_time = '2099-01-01';
                 UPDATE radacct SET sessionkey = 'adopted', acctsessiontime = 9 WHERE acctuniqueid = 'moved';
                 UPDATE nas SET changeport = 1700 WHERE shortname = 'gateway';
@@ -176,6 +179,64 @@ class RadiusCommandsTest {
         assertEquals("(pat)", values("SELECT username FROM radippool WHERE pool_name = 'vpn'"));
         assertEquals("(v)", values("SELECT value FROM radgroupreply WHERE groupname = 'vpn'"));
         assertEquals("(1700)", values("SELECT changeport FROM nas WHERE shortname = 'gateway'"));
+    }
+
+    @Test
+    void replacingRemovesWhatAnEarlierImportBroughtAndNothingElse(@TempDir Path site)
+            throws Exception {
+        String stays = "stays Cleartext-Password := right\n";
+        String client = "client a { ipaddr = 127.6.0.1, secret = s }\n";
+        Path users =
+                Files.writeString(
+                        site.resolve("users"),
+                        stays
+                                + "leaver Cleartext-Password := right\nDEFAULT NAS-Port == 77, Auth-Type := Reject");
+        Path clients =
+                Files.writeString(
+                        site.resolve("clients"),
+                        client + "client b { ipaddr = 127.6.0.2, secret = s }");
+        String source = IMPORT + "--accept-differences --users " + users + " --clients " + clients;
+        command.run(source);
+        command.run(0, "right", "aaa users add local");
+        command.awaitLogin("leaver", "right", true);
+
+        Files.writeString(users, stays);
+        Files.writeString(clients, client);
+        assertContains(
+                command.run(source + " --dry-run"),
+                "user leaver",
+                "group DEFAULT#1",
+                "nas 127.6.0.2",
+                "user local");
+        command.run(IMPORT + "--replace --clients " + clients);
+        assertEquals("(127.6.0.1)", values("SELECT nasname FROM nas WHERE nasname LIKE '127.6.%'"));
+        assertEquals(
+                "(leaver)",
+                values("SELECT DISTINCT username FROM radcheck WHERE username = 'leaver'"));
+
+        assertContains(command.run(source + " --replace"), "Removed", "user leaver");
+        command.awaitLogin("leaver", "right", false);
+        command.awaitLogin("stays", "right", true);
+        command.awaitLogin("local", "right", true);
+        assertNull(values("SELECT id FROM radgroupcheck WHERE groupname = 'DEFAULT#1'"));
+    }
+
+    @Test
+    void editingAUserDoesNotTurnAConditionalAcceptIntoAnOpenAccount() throws Exception {
+        radius.query(
+                """
+                INSERT INTO radcheck (username, attribute, op, value) VALUES
+                  ('backup', 'User-Password', '==', 'right'), ('backup', 'Auth-Type', ':=', 'Accept'),
+                  ('line', 'Cleartext-Password', ':=', 'right'), ('line', 'Auth-Type', '==', 'Accept');
+                """);
+        for (String user : List.of("backup", "line")) {
+            command.awaitLogin(user, "right", true);
+            command.awaitLogin(user, "wrong", false);
+            command.run(0, "new", "aaa users password " + user);
+            command.run("aaa users set " + user + " --vlan 8");
+            command.awaitLogin(user, "new", true, "Tunnel-Private-Group-Id = 8");
+            command.awaitLogin(user, "wrong", false);
+        }
     }
 
     @Test

@@ -52,23 +52,23 @@ public class MigrationResource {
             throws RefusedException, ServiceException {
         Caller caller = Caller.of(security);
         caller.require(AaaPermissions.CHANGE_USERS);
+        boolean replaces = Malformed.flag("replace", replace);
         MigrationReport report =
                 migrations.run(
-                        upload,
-                        Malformed.flag("replace", replace),
-                        Malformed.flag("dryRun", dryRun) ? "" : caller.getName());
-        AuditNote.comment(request, report.stored() ? summary(report) : "nothing changed");
+                        upload, replaces, Malformed.flag("dryRun", dryRun) ? "" : caller.getName());
+        AuditNote.comment(request, report.stored() ? summary(report, replaces) : "nothing changed");
         return report;
     }
 
-    private static String summary(MigrationReport report) {
+    private static String summary(MigrationReport report, boolean replaces) {
         return "users=%s groups=%s clients=%s sessions=%s addresses=%s replaced=%s"
-                .formatted(
-                        report.users(),
-                        report.groups(),
-                        report.clients(),
-                        report.sessions(),
-                        report.addresses(),
-                        report.existing());
+                        .formatted(
+                                report.users(),
+                                report.groups(),
+                                report.clients(),
+                                report.sessions(),
+                                report.addresses(),
+                                report.existing())
+                + (replaces && report.removed() > 0 ? " removed=" + report.removed() : "");
     }
 }

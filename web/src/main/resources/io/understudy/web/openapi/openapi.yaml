@@ -9828,6 +9828,24 @@ components:
           - "null"
           items:
             type: "string"
+        removed:
+          type: "integer"
+          format: "int32"
+        removedNames:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        kept:
+          type: "integer"
+          format: "int32"
+        keptNames:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
       required:
       - "stored"
       - "users"
@@ -9836,6 +9854,8 @@ components:
       - "sessions"
       - "addresses"
       - "existing"
+      - "removed"
+      - "kept"
     MovePhase:
       type: "object"
       properties:

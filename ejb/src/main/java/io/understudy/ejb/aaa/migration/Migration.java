@@ -12,14 +12,23 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
 
-/** One import from FreeRADIUS. It passes over the upload three times: validate, compare, store. */
+/**
+ * One import from FreeRADIUS. It validates the upload, compares it with the tables, and stores it.
+ */
 final class Migration implements BulkImport {
 
     private static final int NAMES_SHOWN = 20;
+    private static final int MAX_SOURCES = 16;
+
+    /** The limit for groups, clients and pool addresses together, whose names take memory. */
+    private static final int MAX_OTHER_NAMES = 4_000_000;
 
     private final Optional<SealedSecrets> cipher;
     private final int maxUsers;
@@ -27,6 +36,8 @@ final class Migration implements BulkImport {
     private final Map<MigrationTable, Integer> uploaded = new EnumMap<>(MigrationTable.class);
     private final Map<MigrationTable, Integer> existing = new EnumMap<>(MigrationTable.class);
     private final List<String> existingNames = new ArrayList<>();
+    private final Set<String> sources = new HashSet<>();
+    private final Leftovers leftovers = new Leftovers();
     private ByteSource upload;
     private int total;
     private boolean stored;
@@ -46,6 +57,11 @@ final class Migration implements BulkImport {
                         (table, rows, done) -> {
                             progress.advance(ImportPhase.READING, done, 0);
                             uploaded.merge(table, rows.size(), Integer::sum);
+                            if (table == MigrationTable.SOURCE) {
+                                rows.stream()
+                                        .limit(MAX_SOURCES - sources.size())
+                                        .forEach(row -> sources.add(row[0]));
+                            }
                         });
     }
 
@@ -58,13 +74,16 @@ final class Migration implements BulkImport {
         if (added > 0) {
             UserCapacity.require(connection, added, maxUsers);
         }
-        if (!writes) {
-            return;
-        }
         boolean replaces = !existingNames.isEmpty();
-        if (replaces && !replace) {
+        if (writes && replaces && !replace) {
             throw new ServiceException(
                     Kind.NAME_TAKEN, "migration-exists", report().existing(), existingNames.get(0));
+        }
+        if (!sources.isEmpty()) {
+            leftovers.find(repository, sources, uploadedNames(), writes && replace);
+        }
+        if (!writes) {
+            return;
         }
 
         MigrationReader.forEachChunk(
@@ -74,6 +93,21 @@ final class Migration implements BulkImport {
                     repository.store(table, rows, replaces);
                 });
         stored = true;
+    }
+
+    private ImportedNames uploadedNames() throws ServiceException {
+        if (count(MigrationTable.ORIGIN) - maxUsers > MAX_OTHER_NAMES) {
+            throw new ServiceException(Kind.MALFORMED_REQUEST, "migration-invalid", total);
+        }
+        LongStream.Builder names = LongStream.builder();
+        MigrationReader.forEachChunk(
+                upload,
+                (table, rows, done) -> {
+                    if (table == MigrationTable.ORIGIN) {
+                        rows.forEach(row -> names.add(ImportedNames.fingerprint(row[0], row[1])));
+                    }
+                });
+        return new ImportedNames(names.build());
     }
 
     private void compare(MigrationRepository repository, ProgressListener progress)
@@ -99,7 +133,11 @@ final class Migration implements BulkImport {
                 count(MigrationTable.RADACCT),
                 count(MigrationTable.RADIPPOOL),
                 existing.values().stream().reduce(0, Integer::sum),
-                List.copyOf(existingNames));
+                List.copyOf(existingNames),
+                leftovers.removed().count(),
+                leftovers.removed().first(),
+                leftovers.kept().count(),
+                leftovers.kept().first());
     }
 
     private int count(MigrationTable table) {

@@ -9,6 +9,11 @@ import java.util.List;
  * @param addresses of IP pools
  * @param existing how many of the users, groups and clients were there before
  * @param existingNames the first 20 of those
+ * @param removed how many users, groups, clients and pool addresses an earlier import brought from
+ *     these sources, which no longer have them; only {@code replace} removes them
+ * @param removedNames the first 10,000 of those, each after its kind
+ * @param kept how many users and clients are not known to come from any import
+ * @param keptNames the first 10,000 of those, each after its kind
  */
 public record MigrationReport(
         boolean stored,
@@ -18,4 +23,8 @@ public record MigrationReport(
         int sessions,
         int addresses,
         int existing,
-        List<String> existingNames) {}
+        List<String> existingNames,
+        int removed,
+        List<String> removedNames,
+        int kept,
+        List<String> keptNames) {}

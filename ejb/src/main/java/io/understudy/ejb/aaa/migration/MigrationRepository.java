@@ -35,11 +35,17 @@ final class MigrationRepository {
     private final Connection connection;
     private final Optional<SealedSecrets> cipher;
     private final NasAddresses clients;
+    private final OriginRepository origins;
 
     MigrationRepository(Connection connection, Optional<SealedSecrets> cipher) throws SQLException {
         this.connection = connection;
         this.cipher = cipher;
         this.clients = NasAddresses.read(connection);
+        this.origins = new OriginRepository(connection);
+    }
+
+    OriginRepository origins() {
+        return origins;
     }
 
     /** Returns the stored users, groups or clients that these rows would replace. */
@@ -69,6 +75,10 @@ final class MigrationRepository {
                 connection,
                 () -> {
                     switch (table) {
+                        case SOURCE -> {
+                            // It only limits what is removed.
+                        }
+                        case ORIGIN -> origins.store(rows);
                         case USER ->
                                 delete(
                                         USER_TABLES,
@@ -88,6 +98,27 @@ final class MigrationRepository {
                         case RADIPPOOL -> storeAddresses(rows);
                     }
                 });
+    }
+
+    /** Deletes users, groups, clients or pool addresses by the names of their origins. */
+    void remove(MigrationTable table, List<String[]> names) throws SQLException {
+        switch (table) {
+            case NAS -> {
+                for (String address : keys(names)) {
+                    BoundSql.change(
+                            connection,
+                            "DELETE FROM nas WHERE id = ?",
+                            clientId(address).orElse(-1L));
+                }
+            }
+            case RADIPPOOL ->
+                    ManyRows.execute(
+                            connection,
+                            "DELETE FROM radippool p USING unnest(?, ?) r (address, pool)"
+                                    + " WHERE p.framedipaddress = r.address::inet AND p.pool_name IS NOT DISTINCT FROM r.pool",
+                            keys(names).stream().map(name -> name.split(" ", 2)).toList());
+            default -> store(table, names, true);
+        }
     }
 
     private void storeChecks(List<String[]> rows) throws SQLException {

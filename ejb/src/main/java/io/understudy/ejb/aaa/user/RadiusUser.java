@@ -49,8 +49,14 @@ public record RadiusUser(
         return checks.stream().filter(AttributeRule::holdsPassword).toList();
     }
 
+    /** A password that is compared is the condition of the Accept, which an edit must not lift. */
     boolean withoutPassword() {
-        return checks.stream().anyMatch(rule -> matches(rule, ACCEPT));
+        return checks.stream().anyMatch(RadiusUser::alwaysAccepts)
+                && passwords().stream().allMatch(rule -> rule.op().matches("[:+]="));
+    }
+
+    private static boolean alwaysAccepts(AttributeRule rule) {
+        return matches(rule, ACCEPT) && rule.op().equals(ACCEPT.op());
     }
 
     boolean blocked() {
@@ -75,7 +81,7 @@ public record RadiusUser(
     List<AttributeRule> otherChecks() {
         return AccessPolicy.otherRules(checks).stream()
                 .filter(rule -> !rule.holdsPassword() && !rule.is(EXPIRATION))
-                .filter(rule -> !matches(rule, ACCEPT) && !matches(rule, REJECT))
+                .filter(rule -> !alwaysAccepts(rule) && !matches(rule, REJECT))
                 .toList();
     }
 

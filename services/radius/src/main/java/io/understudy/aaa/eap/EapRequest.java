@@ -4,6 +4,7 @@ import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Device;
+import io.understudy.aaa.policy.RuleRequest;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
@@ -65,6 +66,9 @@ public record EapRequest(Packet packet, Device device, InetSocketAddress from) {
                                 packet.attributes().stream().filter(a -> !isCredential(a)))
                         .toList();
         return new EapRequest(
-                new Packet(header.code(), header.identifier(), header.bytes(), all), sender, from);
+                RuleRequest.withinEap(
+                        new Packet(header.code(), header.identifier(), header.bytes(), all)),
+                sender,
+                from);
     }
 }

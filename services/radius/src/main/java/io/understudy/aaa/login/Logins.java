@@ -253,18 +253,27 @@ public final class Logins {
         if (stored.isEmpty()) {
             return LoginVerdict.refused("the user has no password here", "");
         }
+        Optional<KnownPassword> checked = checked(password, stored);
+        if (checked.isEmpty()) {
+            return cannotJudge(password, stored.get(0));
+        }
+        String rule = checked.get().rule();
         for (KnownPassword one : stored) {
-            if (password.canJudge(one.form())
+            if (one.rule().equals(rule)
                     && (password.is(one) || isOtherSpelling(password, one, name))) {
-                return accepted(
-                        "the password is right", one.rule(), ruling, password.acceptance(one));
+                return accepted("the password is right", rule, ruling, password.acceptance(one));
             }
         }
+        return LoginVerdict.refused(checked.get().problem().orElse(wrong(password)), rule);
+    }
+
+    /** As in FreeRADIUS, one row counts: the first that fits, but for MS-CHAP an NT hash. */
+    private static Optional<KnownPassword> checked(Shown password, List<KnownPassword> stored) {
+        boolean msChap = password instanceof MsChap2 || password instanceof MsChap1;
         return stored.stream()
-                .filter(one -> password.canJudge(one.form()))
+                .filter(one -> msChap && one.form() == Form.NT)
                 .findFirst()
-                .map(one -> LoginVerdict.refused(one.problem().orElse(wrong(password)), one.rule()))
-                .orElseGet(() -> cannotJudge(password, stored.get(0)));
+                .or(() -> stored.stream().filter(one -> password.canJudge(one.form())).findFirst());
     }
 
     /** Devices spell a MAC address in many ways. Any other password must match exactly. */

@@ -14,6 +14,13 @@ import java.util.stream.IntStream;
  * The last row is {@code ["end"]}, so that a truncated upload is recognised.
  */
 public enum MigrationTable {
+    /** Names a kind of source that was read, such as {@link #FROM_USERS}, even if it is empty. */
+    SOURCE(required("source", Type.NAME)),
+    /**
+     * Names the source of a user, group, client or pool address. The kind is the label of its
+     * table; a pool address is named by the address, a space and the pool.
+     */
+    ORIGIN(required("kind", Type.NAME), required("name", Type.TEXT), required("source", Type.NAME)),
     /** Declares a user, once and before its other rows. */
     USER(required("username", Type.NAME)),
     /** Declares a group, once and before its rules. */
@@ -71,6 +78,11 @@ public enum MigrationTable {
             required("callingstationid", Type.TEXT),
             required("username", Type.TEXT),
             required("expiry_time", Type.TIME));
+
+    public static final String FROM_USERS = "users";
+    public static final String FROM_CLIENTS = "clients";
+    public static final String FROM_DATABASE = "database";
+    public static final String FROM_CONFIGURATION = "configuration";
 
     /** The only value of the last row. */
     public static final String END = "end";

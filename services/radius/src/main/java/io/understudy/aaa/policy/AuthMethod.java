@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 enum AuthMethod {
     PAP("PAP", 0, Attribute.USER_PASSWORD),
     CHAP("CHAP", 0, Attribute.CHAP_PASSWORD),
-    MS_CHAP("MS-CHAP", Attribute.MICROSOFT, Attribute.MS_CHAP_CHALLENGE);
+    MS_CHAP("MS-CHAP", Attribute.MICROSOFT, Attribute.MS_CHAP_CHALLENGE),
+    EAP("EAP", 0, Attribute.EAP_MESSAGE);
 
     private final String label;
     private final int vendor;
@@ -32,8 +33,11 @@ enum AuthMethod {
 
     /** Returns the condition that a request uses no other method. */
     Condition required() {
-        return new Condition(
-                "Auth-Type := " + label, request -> other(request).isEmpty(), this::other);
+        return new Condition("Auth-Type := " + label, this::allows, this::other);
+    }
+
+    boolean allows(RuleRequest request) {
+        return (this == EAP && request.isWithinEap()) || other(request).isEmpty();
     }
 
     private String other(RuleRequest request) {
@@ -42,6 +46,6 @@ enum AuthMethod {
                 return method.label;
             }
         }
-        return request.packet().first(Attribute.EAP_MESSAGE).isPresent() ? "EAP" : "";
+        return "";
     }
 }

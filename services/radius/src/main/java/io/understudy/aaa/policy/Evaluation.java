@@ -11,16 +11,21 @@ import java.util.Optional;
 
 /** Collects what the rule sets that apply to one login say, in their order. */
 final class Evaluation {
+    /** The cause that {@code Auth-Type := Reject} gives. */
+    static final String REJECTS = "it refuses everybody";
+
     private final RuleRequest request;
-    private final List<KnownPassword> passwords = new ArrayList<>(1);
+    private final Authentication authentication = new Authentication();
     private final List<CommandRule> commands = new ArrayList<>();
     private final ReplyBuilder reply = new ReplyBuilder();
     private final Map<TimeQuota.Period, TimeQuota> quotas = new EnumMap<>(TimeQuota.Period.class);
     private Optional<Ruling.Refusal> blocked = Optional.empty();
     private Optional<Ruling.Refusal> outOfTime = Optional.empty();
-    private Optional<String> open = Optional.empty();
-    private Optional<Check> method = Optional.empty();
+    private Optional<Check> unmet = Optional.empty();
     private Optional<SessionLimit> limit = Optional.empty();
+    private Optional<SessionLimit> upperLimit = Optional.empty();
+    private boolean ownLimit;
+    private RuleSet current;
     private Optional<LoginTerms.Pool> pool = Optional.empty();
     private Optional<String> profile = Optional.empty();
     private Optional<Instant> sessionEnd = Optional.empty();
@@ -35,7 +40,7 @@ final class Evaluation {
 
     void apply(RuleSet rules) {
         reply.nextSet();
-        passwords.addAll(rules.passwords());
+        current = rules;
         rules.actions().forEach(action -> action.accept(this));
     }
 
@@ -79,16 +84,45 @@ final class Evaluation {
         return Optional.of(new Ruling.Refusal(why, source.rule()));
     }
 
-    void waivePassword(RuleSource source) {
-        open = Optional.of(open.orElse(source.rule()));
+    void setAuthType(Authentication.Type type, boolean override) {
+        authentication.setType(current, type, override, request);
     }
 
-    void requireMethod(Check check) {
-        method = Optional.of(check);
+    void addPassword(String attribute, List<KnownPassword> spellings, boolean override) {
+        authentication.addPassword(current, attribute, spellings, override);
     }
 
-    void limitSessions(SessionLimit sessions) {
-        limit = Optional.of(limit.orElse(sessions));
+    void acceptOnlyWith(RuleSource source, List<KnownPassword> password) {
+        if (!authentication.acceptOnlyWith(password)) {
+            block(source, "two rows compare the password; assign one with ':='");
+        }
+    }
+
+    /** Rejects the login unless a condition holds. */
+    void require(Check check) {
+        if (unmet.isEmpty() && !check.condition().test().test(request)) {
+            unmet = Optional.of(check);
+        }
+    }
+
+    /** A group never replaces the user's own limit, and can only lower another one. */
+    void limitSessions(SessionLimit sessions, boolean override) {
+        boolean group = current.kind() != RuleSet.Kind.USER && !current.isEntry();
+        if (limit.isEmpty() || (override && !group)) {
+            limit = Optional.of(sessions);
+            ownLimit = current.kind() == RuleSet.Kind.USER;
+        } else if (override && !ownLimit) {
+            limit = lower(limit, sessions);
+        }
+    }
+
+    /** Sets a limit that no other row raises. */
+    void capSessions(SessionLimit sessions) {
+        upperLimit = lower(upperLimit, sessions);
+    }
+
+    private static Optional<SessionLimit> lower(Optional<SessionLimit> one, SessionLimit other) {
+        return Optional.of(one.filter(first -> first.most() <= other.most()).orElse(other));
     }
 
     void limitTime(TimeQuota quota, boolean override) {
@@ -121,19 +155,19 @@ final class Evaluation {
 
     /** Returns whether a rule accepts, rejects or gives a password. */
     boolean decidesAuthentication() {
-        return open.isPresent() || blocked.isPresent() || !passwords.isEmpty();
+        return blocked.isPresent() || authentication.isDecided();
     }
 
     Ruling result() {
+        authentication.rejection().ifPresent(source -> block(source, REJECTS));
         Optional<Ruling.Refusal> refusal = blocked.or(() -> outOfTime);
         List<Attribute> attributes = reply.build();
         if (refusal.isPresent()) {
             return Ruling.refused(refusal.get(), messages(attributes));
         }
-        if (open.isEmpty()
-                && method.isPresent()
-                && !method.get().condition().test().test(request)) {
-            return method.get().reject(request);
+        authentication.method().ifPresent(this::require);
+        if (unmet.isPresent()) {
+            return unmet.get().reject(request);
         }
         if (sessionEnd.isPresent()) {
             attributes =
@@ -143,10 +177,10 @@ final class Evaluation {
         }
         return new Ruling(
                 Optional.empty(),
-                open,
-                passwords,
+                authentication.open(),
+                authentication.passwords(),
                 attributes,
-                limit,
+                upperLimit.flatMap(cap -> lower(limit, cap)).or(() -> limit),
                 commands,
                 new LoginTerms(List.copyOf(quotas.values()), pool));
     }

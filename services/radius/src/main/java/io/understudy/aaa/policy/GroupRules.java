@@ -2,36 +2,57 @@ package io.understudy.aaa.policy;
 
 import io.understudy.aaa.policy.PolicyTables.AttributeRow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The compiled rules of all groups. */
 final class GroupRules {
+    private static final Comparator<RuleSet> FILE_ORDER =
+            Comparator.comparingInt(entry -> entry.position().orElseThrow());
+
     private final Map<String, RuleSet> groups = new HashMap<>();
+    private final List<RuleSet> defaults = new ArrayList<>();
     private final boolean slowPasswords;
 
     GroupRules(
             PolicyTables tables, RuleCompiler compiler, Consumer<RuleCompiler.Problem> problems) {
         Map<String, List<AttributeRow>> checks = byGroup(tables.radgroupcheck());
         Map<String, List<AttributeRow>> replies = byGroup(tables.radgroupreply());
-        Set<String> names = new HashSet<>(checks.keySet());
+        Set<String> names = new TreeSet<>(checks.keySet());
         names.addAll(replies.keySet());
         for (String name : names) {
-            groups.put(
-                    name,
+            RuleSet rules =
                     compiler.compile(
                             true,
                             checks.getOrDefault(name, List.of()),
                             replies.getOrDefault(name, List.of()),
-                            problems));
+                            problems);
+            // Members from an earlier import must not matter: it may have been another entry then.
+            if (rules.kind() == RuleSet.Kind.DEFAULT_ENTRY) {
+                defaults.add(rules);
+            } else {
+                groups.put(name, rules);
+            }
+            if (rules.kind() == RuleSet.Kind.UNORDERED_DEFAULT) {
+                problems.accept(
+                        new RuleCompiler.Problem(
+                                "the order of " + name,
+                                name,
+                                "an earlier release imported this entry for its members only; import the users file again with --replace",
+                                false));
+            }
         }
+        defaults.sort(FILE_ORDER);
         slowPasswords =
-                groups.values().stream()
+                Stream.concat(groups.values().stream(), defaults.stream())
                         .flatMap(set -> set.passwords().stream())
                         .anyMatch(KnownPassword::isSlow);
     }
@@ -42,7 +63,7 @@ final class GroupRules {
         for (int i = 0; i < rows.size(); i++) {
             AttributeRow row = rows.get(i);
             int id = row.id() == 0 ? i + 1 : row.id();
-            grouped.computeIfAbsent(row.name(), name -> new ArrayList<>())
+            grouped.computeIfAbsent(Objects.toString(row.name(), ""), name -> new ArrayList<>())
                     .add(new AttributeRow(id, row.name(), row.attribute(), row.op(), row.value()));
         }
         return grouped;
@@ -57,6 +78,36 @@ final class GroupRules {
         return names.stream().map(groups::get).filter(Objects::nonNull).toList();
     }
 
+    /** Returns the {@code DEFAULT} entries of an imported {@code users} file. */
+    List<RuleSet> defaults() {
+        return defaults;
+    }
+
+    /**
+     * Applies the first entry of an imported {@code users} file whose checks hold, and the next
+     * ones while they fall through.
+     *
+     * @param own the user's own rows, if they are an entry
+     * @return whether those were applied
+     */
+    boolean applyEntries(Optional<RuleSet> own, Evaluation login) {
+        List<RuleSet> entries = new ArrayList<>(defaults);
+        own.ifPresent(entries::add);
+        named(login.request().groups()).stream().filter(RuleSet::isEntry).forEach(entries::add);
+        entries.sort(FILE_ORDER);
+        boolean applied = false;
+        for (RuleSet entry : entries) {
+            if (entry.failedCheck(login.request()).isEmpty()) {
+                login.apply(entry);
+                applied |= entry.kind() == RuleSet.Kind.USER;
+                if (!entry.fallThrough().orElse(false)) {
+                    break;
+                }
+            }
+        }
+        return applied;
+    }
+
     /**
      * Applies the first group whose checks hold, and the next ones while they fall through.
      *
@@ -65,7 +116,7 @@ final class GroupRules {
     boolean apply(List<String> names, Evaluation login) {
         for (String name : names) {
             RuleSet rules = groups.get(name);
-            if (rules != null && rules.failedCheck(login.request()).isEmpty()) {
+            if (rules != null && !rules.isEntry() && rules.failedCheck(login.request()).isEmpty()) {
                 login.apply(rules);
                 if (!rules.fallThrough().orElse(false)) {
                     return rules.fallThrough().isEmpty();

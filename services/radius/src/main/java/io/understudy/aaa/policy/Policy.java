@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An immutable snapshot of who may log in from where. The user's rules apply first, then those of
- * its groups, then those of its profile's groups.
+ * An immutable snapshot of who may log in from where. The entries of an imported {@code users} file
+ * apply first, then the user's rules, those of its groups, and those of its profile's groups.
  */
 public final class Policy {
     private final Devices devices;
@@ -103,6 +103,7 @@ public final class Policy {
     /** Returns the groups of a user and of every profile that it may get. */
     private List<RuleSet> possibleGroups(Optional<UserRows> rows) {
         List<RuleSet> sets = new ArrayList<>(groups.named(groupsOf(rows)));
+        sets.addAll(groups.defaults());
         List<String> profiles = new ArrayList<>(options.defaultProfile().stream().toList());
         rows.ifPresent(own -> profiles.addAll(compile(own).profiles()));
         sets.forEach(set -> profiles.addAll(set.profiles()));
@@ -136,19 +137,47 @@ public final class Policy {
         Optional<UserRows> rows = find(name);
         Evaluation login = begin(request, groupsOf(rows), now);
         if (rows.isEmpty()) {
+            // ANN must not get past the rows of ann, which MariaDB would have found.
+            if (!groups.defaults().isEmpty() && !isStranger(name)) {
+                return unknown(name);
+            }
+            groups.applyEntries(Optional.empty(), login);
             applyGroupsAndProfile(login);
             return login.decidesAuthentication() ? login.result() : unknown(name);
         }
         RuleSet own = compile(rows.get());
+        if (own.isEntry()) {
+            return ruleOnEntry(own, login);
+        }
         Optional<Check> failed = own.failedCheck(login.request());
         if (failed.isPresent()) {
             return failed.get().reject(login.request());
         }
+        groups.applyEntries(Optional.empty(), login);
         login.apply(own);
         if (own.fallThrough().orElse(true)) {
             applyGroupsAndProfile(login);
         }
         return login.result();
+    }
+
+    /** Other entries may stand in for the user's own, but never for one that blocks the user. */
+    private Ruling ruleOnEntry(RuleSet own, Evaluation login) {
+        Optional<Check> failed = own.failedCheck(login.request());
+        boolean applied = groups.applyEntries(Optional.of(own), login);
+        if (!applied && own.rejects() && failed.isEmpty()) {
+            login.apply(own);
+        }
+        applyGroupsAndProfile(login);
+        if (applied || login.decidesAuthentication()) {
+            return login.result();
+        }
+        return failed.map(check -> check.reject(login.request()))
+                .orElseGet(
+                        () ->
+                                Ruling.refused(
+                                        "a rule of the users file lets nobody in: an earlier entry ends the search",
+                                        ""));
     }
 
     /**
@@ -164,6 +193,13 @@ public final class Policy {
         }
         if (sets.stream().allMatch(set -> set.failedCheck(login.request()).isPresent())) {
             return sets.get(0).failedCheck(login.request()).orElseThrow().reject(login.request());
+        }
+        // DEFAULT entries can reject such a user, but their rights are not meant for visitors.
+        Evaluation entries = begin(request, groupsOfUser, now);
+        groups.applyEntries(Optional.empty(), entries);
+        Ruling byEntries = entries.result();
+        if (byEntries.refusal().isPresent()) {
+            return byEntries;
         }
         applyGroupsAndProfile(login);
         return login.result();

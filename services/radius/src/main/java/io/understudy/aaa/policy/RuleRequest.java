@@ -17,12 +17,27 @@ public record RuleRequest(Packet packet, Realms realms, List<String> groups, Zon
     /** A vendor and type that no packet can carry. */
     private static final int INTERNAL = -1;
 
+    private static final int WITHIN_EAP = -2;
+
     /** Returns the packet with the address that it came from, for rules on Client-IP-Address. */
     public static Packet withSource(Packet packet, InetAddress source) {
+        return with(packet, new Attribute(INTERNAL, INTERNAL, source.getAddress()));
+    }
+
+    /** Marks a packet whose credentials were taken from an EAP conversation. */
+    public static Packet withinEap(Packet packet) {
+        return with(packet, new Attribute(INTERNAL, WITHIN_EAP, new byte[0]));
+    }
+
+    private static Packet with(Packet packet, Attribute internal) {
         List<Attribute> all = new ArrayList<>(packet.attributes().size() + 1);
         all.addAll(packet.attributes());
-        all.add(new Attribute(INTERNAL, INTERNAL, source.getAddress()));
+        all.add(internal);
         return new Packet(packet.code(), packet.identifier(), packet.bytes(), all);
+    }
+
+    boolean isWithinEap() {
+        return packet.first(INTERNAL, WITHIN_EAP).isPresent();
     }
 
     /** Returns the source address if it is known and has this many bytes. */

@@ -32,11 +32,8 @@ public final class RuleValues {
                 : unquote(value);
     }
 
-    static boolean hasEscape(String value) {
-        return ESCAPE.matcher(value).find();
-    }
-
-    static boolean isTemplate(String value) {
+    /** Returns whether a value is in backquotes. */
+    public static boolean isTemplate(String value) {
         return isQuoted(value, '`');
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param refusal set if the user may not log in whatever the password
  * @param open the row that asks for no password, if there is one
- * @param passwords any of them opens
+ * @param passwords the first that the login's method can check counts, in any spelling of its row
  * @param told what the device is told with the login, or with its refusal
  * @param limit how many sessions the user may have at once
  * @param commands what the user may type on devices; the first that fits counts

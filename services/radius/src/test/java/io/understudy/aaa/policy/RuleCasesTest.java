@@ -95,6 +95,7 @@ class RuleCasesTest {
                     ruling.refusal()
                             .map(refusal -> LoginReasons.read(refusal.why(), false).code())
                             .orElse("pass"));
+            ruling.open().ifPresent(rule -> parts.add("open"));
             ruling.told().forEach(one -> parts.add(Dictionary.shown(one)));
             ruling.passwords().forEach(one -> parts.add("password " + one.value()));
             policy.slowPasswords(login[1]).forEach(one -> parts.add("slow"));

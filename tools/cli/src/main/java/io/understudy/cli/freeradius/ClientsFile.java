@@ -112,7 +112,7 @@ final class ClientsFile {
     private void add(Section client) {
         String source = client.line().source();
         if (client.get("proto").matches("tcp|tls") || !client.get("dynamic_clients").isEmpty()) {
-            site.findings().differs(source, client.name(), "client-kind");
+            site.findings().add(Findings.Effect.LOSS, source, client.name(), "client-kind");
             return;
         }
         if (client.get("secret").isEmpty()) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,17 +31,37 @@ final class ConfigFiles {
     private final Console console;
     private final Path top;
     private final Consumer<ConfigLine> parser;
+    private final UnaryOperator<String> expander;
     private int bytesLeft = MAX_BYTES;
 
-    private ConfigFiles(Console console, Path top, Consumer<ConfigLine> parser) {
+    private ConfigFiles(
+            Console console,
+            Path top,
+            UnaryOperator<String> expander,
+            Consumer<ConfigLine> parser) {
         this.console = console;
         this.top = top;
+        this.expander = expander;
         this.parser = parser;
     }
 
     /** Passes every line that is not empty or a comment to a parser. */
     static void forEachLine(Console console, Path file, Consumer<ConfigLine> parser) {
-        new ConfigFiles(console, file, parser).read(file, 0);
+        String directory = file.toAbsolutePath().getParent().toString();
+        forEachLine(
+                console,
+                file,
+                path -> path.replace("${confdir}", directory).replace("${raddbdir}", directory),
+                parser);
+    }
+
+    /** As above, with a function that expands the variables in an included path. */
+    static void forEachLine(
+            Console console,
+            Path file,
+            UnaryOperator<String> expander,
+            Consumer<ConfigLine> parser) {
+        new ConfigFiles(console, file, expander, parser).read(file, 0);
     }
 
     private void read(Path path, int depth) {
@@ -89,14 +110,8 @@ final class ConfigFiles {
         if (depth == MAX_DEPTH) {
             throw line.failure("migrate.include-loop", MAX_DEPTH);
         }
-        String directory = top.toAbsolutePath().getParent().toString();
         // "users" is a link; FreeRADIUS opens its target, and includes files from beside that.
-        Path included =
-                file.toRealPath()
-                        .resolveSibling(
-                                line.value()
-                                        .replace("${confdir}", directory)
-                                        .replace("${raddbdir}", directory));
+        Path included = file.toRealPath().resolveSibling(expander.apply(line.value()));
         if (required || Files.exists(included)) {
             read(included, depth + 1);
         }

@@ -16,6 +16,9 @@ final class ConfigLine {
 
     private static final Pattern BARE = Pattern.compile("[^\\s,\"'`][^\\s,]*");
     private static final Pattern QUOTED = Pattern.compile("([\"'`])((?:\\\\.|(?!\\1).)*+)\\1");
+    private static final Pattern UNTIL_COMMENT =
+            Pattern.compile(
+                    "(?:[=!]~\\s*/(?:\\\\.|[^/])*+/|([\"'`])(?:\\\\.|(?!\\1).)*+\\1|[^#])*+");
     private static final Pattern ESCAPE =
             Pattern.compile("(?:\\\\[0-3][0-7]{2})++|\\\\[\\\\\"nrt]");
 
@@ -74,6 +77,11 @@ final class ConfigLine {
                 .map(ConfigLine::unquote)
                 .or(() -> take(BARE).map(Matcher::group))
                 .orElseThrow(() -> expected("\"VALUE\""));
+    }
+
+    /** Consumes the rest of the line, up to a comment. */
+    String rest() {
+        return take(UNTIL_COMMENT).map(found -> found.group().strip()).orElse("");
     }
 
     private static String unquote(Matcher quoted) {

@@ -4,15 +4,38 @@ import io.understudy.cli.Console;
 import io.understudy.cli.text.Columns;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** The rows that behave differently after the import, or that it converts, grouped by reason. */
+/** What behaves differently after the import, or is converted by it, grouped by reason. */
 final class Findings {
 
     /** Further rows are counted but not listed. */
     private static final int MAX_LISTED = 2_000_000;
+
+    /** What a finding means for logins, in the order of the report. */
+    enum Effect {
+        /** FreeRADIUS may reject logins in a way that cannot be traced to entries. */
+        WIDER("migrate.wider", true),
+        GAIN("migrate.gain", true),
+        /** A gain that every site has, or that a setting prevents. */
+        REVIEW("migrate.gain", false),
+        LOSS("migrate.loss", true),
+        CHANGED("migrate.different", true),
+        NOTE("migrate.note", false),
+        SAME("migrate.converted", false);
+
+        private final String label;
+        private final boolean different;
+
+        Effect(String label, boolean different) {
+            this.label = label;
+            this.different = different;
+        }
+    }
 
     /**
      * A row of the source.
@@ -22,54 +45,73 @@ final class Findings {
      */
     record SourceRow(String source, String subject) {}
 
-    /** A reason with the rows that it applies to. */
-    record Finding(String code, boolean different, String reason, List<SourceRow> rows) {}
+    /**
+     * A reason with the rows that it applies to.
+     *
+     * @param different whether the import needs {@code --accept-differences}
+     */
+    record Finding(
+            String code, boolean different, Effect effect, String reason, List<SourceRow> rows) {}
 
     private final Console console;
     private final Map<String, Finding> byReason = new LinkedHashMap<>();
+    private final Set<String> reportedOnce = new HashSet<>();
     private int differences;
     private int conversions;
+    private int notes;
 
     Findings(Console console) {
         this.console = console;
     }
 
-    /** Records a row that behaves differently; the reason is the text {@code migrate.why.CODE}. */
-    void differs(String source, String subject, String code, Object... arguments) {
-        if (differences++ < MAX_LISTED) {
-            add(true, new SourceRow(source, subject), code, arguments);
+    /** Records a row; the reason is the text {@code migrate.why.CODE}. */
+    void add(Effect effect, String source, String subject, String code, Object... arguments) {
+        int earlier =
+                effect.different ? differences++ : effect == Effect.SAME ? conversions++ : notes++;
+        if (earlier < MAX_LISTED || effect == Effect.WIDER) {
+            byReason.computeIfAbsent(
+                            reason(code, arguments),
+                            reason ->
+                                    new Finding(
+                                            code,
+                                            effect.different,
+                                            effect,
+                                            reason,
+                                            new ArrayList<>()))
+                    .rows()
+                    .add(new SourceRow(source, subject));
         }
     }
 
-    /** Records a row that is rewritten or left out in order to behave the same. */
-    void converted(String source, String subject, String code) {
-        if (conversions++ < MAX_LISTED) {
-            add(false, new SourceRow(source, subject), code);
+    /** Records only the first row with this reason, as an example. */
+    void addOnce(Effect effect, String source, String subject, String code) {
+        if (reportedOnce.add(code)) {
+            add(effect, source, subject, code);
         }
     }
 
-    private void add(boolean different, SourceRow row, String code, Object... arguments) {
-        byReason.computeIfAbsent(
-                        console.messages().text("migrate.why." + code, arguments),
-                        reason -> new Finding(code, different, reason, new ArrayList<>()))
-                .rows()
-                .add(row);
+    /** Returns the text {@code migrate.why.CODE}. */
+    String reason(String code, Object... arguments) {
+        return console.messages().text("migrate.why." + code, arguments);
     }
 
     int differences() {
         return differences;
     }
 
-    /** Returns the differences last, where a terminal still shows them. */
+    /** Returns whether the import needs {@code --accept-wider-access}. */
+    boolean mayWidenAccess() {
+        return byReason.values().stream().anyMatch(finding -> finding.effect() == Effect.WIDER);
+    }
+
+    /** Returns the findings, gains of access first. */
     List<Finding> all() {
-        return byReason.values().stream().sorted(Comparator.comparing(Finding::different)).toList();
+        return byReason.values().stream().sorted(Comparator.comparing(Finding::effect)).toList();
     }
 
     void print() {
         for (Finding finding : all()) {
-            console.say(
-                    finding.different() ? "migrate.different" : "migrate.converted",
-                    Columns.printable(finding.reason()));
+            console.say(finding.effect().label, Columns.printable(finding.reason()));
             for (SourceRow row : finding.rows()) {
                 console.out()
                         .println(Columns.printable("  " + row.source() + "  " + row.subject()));

@@ -8,6 +8,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.text.Columns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
@@ -38,6 +39,9 @@ public final class FreeRadiusImportCommand extends RemoteCommand {
     @Option(names = "--accept-differences")
     private boolean acceptDifferences;
 
+    @Option(names = "--accept-wider-access")
+    private boolean acceptWiderAccess;
+
     public FreeRadiusImportCommand(Console console) {
         super(console);
     }
@@ -47,7 +51,7 @@ public final class FreeRadiusImportCommand extends RemoteCommand {
         try (UploadFile upload = new UploadFile()) {
             SiteBuilder site = new SiteBuilder(console, upload);
             sources.readInto(site, console);
-            if (upload.rows() == 0 && site.findings().differences() == 0) {
+            if (site.isEmpty() && site.findings().differences() == 0) {
                 throw console.failure(ExitCode.FAILED, "migrate.empty");
             }
             HttpRequest.BodyPublisher body = upload.finish();
@@ -66,6 +70,10 @@ public final class FreeRadiusImportCommand extends RemoteCommand {
         ObjectNode report = report(site);
         if (!node.json()) {
             site.findings().print();
+        }
+        if (!dryRun && !acceptWiderAccess && site.findings().mayWidenAccess()) {
+            tell(report, () -> {});
+            throw console.failure(ExitCode.FAILED, "migrate.widens");
         }
         if (!dryRun && !acceptDifferences && site.findings().differences() > 0) {
             tell(report, () -> {});
@@ -120,6 +128,20 @@ public final class FreeRadiusImportCommand extends RemoteCommand {
                     report.path("existing"),
                     report.path("existingNames"));
         }
+        printNames(report, "kept", "migrate.kept");
+        printNames(report, "removed", replace && !dryRun ? "migrate.removed" : "migrate.to-remove");
         console.say(dryRun ? "migrate.dry-run" : "migrate.done");
+    }
+
+    private void printNames(JsonNode report, String field, String heading) {
+        int count = report.path(field).asInt();
+        JsonNode names = report.path(field + "Names");
+        if (count > 0) {
+            console.say(heading, count);
+            names.forEach(name -> console.out().println("  " + Columns.printable(name.asText())));
+        }
+        if (count > names.size()) {
+            console.say("migrate.more", count - names.size());
+        }
     }
 }

@@ -99,7 +99,7 @@ final class SqlAccounting {
     private String user(String source, String typed) {
         String name = users.find(typed);
         if (!UserTable.key(name).equals(UserTable.key(typed)) && reportedSpellings.add(typed)) {
-            site.findings().differs(source, typed + " -> " + name, "case");
+            site.findings().add(Findings.Effect.LOSS, source, typed + " -> " + name, "case");
         }
         return name;
     }

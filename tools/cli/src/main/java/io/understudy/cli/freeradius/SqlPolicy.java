@@ -1,9 +1,12 @@
 package io.understudy.cli.freeradius;
 
 import io.understudy.aaa.migration.MigrationTable;
+import io.understudy.cli.freeradius.Findings.Effect;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,17 +33,18 @@ final class SqlPolicy {
     /** Reads the tables, and returns the spellings of the users' names. */
     SqlNames read() throws SQLException {
         if (database.ignoresCase("radcheck", "username")) {
-            site.findings().differs("radcheck", "username", "case");
+            site.findings().add(Effect.LOSS, "radcheck", "username", "case");
         }
         for (String table : List.of("radreply", "radgroupcheck", "radgroupreply", "radusergroup")) {
             if (!database.has(table)) {
-                site.findings().differs(table, "", "no-table");
+                site.findings().add(Effect.WIDER, table, "", "no-table");
             }
         }
-        readRules(MigrationTable.RADCHECK, false);
-        readRules(MigrationTable.RADREPLY, false);
-        readRules(MigrationTable.RADGROUPCHECK, true);
-        readRules(MigrationTable.RADGROUPREPLY, true);
+        // The groups come first, since their limits decide how those of users are written.
+        readRules(MigrationTable.RADGROUPCHECK, groups, site::addGroupChecks);
+        readRules(MigrationTable.RADGROUPREPLY, groups, site::addGroupReplies);
+        readRules(MigrationTable.RADCHECK, users, site::addUserChecks);
+        readRules(MigrationTable.RADREPLY, users, site::addUserReplies);
         database.forEach(
                 "radusergroup",
                 List.of("id", "username", "groupname", "priority"),
@@ -70,47 +74,75 @@ final class SqlPolicy {
         return users;
     }
 
-    private void readRules(MigrationTable table, boolean ofGroups) throws SQLException {
-        String owner = ofGroups ? "groupname" : "username";
+    /** Passes on the rows of one user or group at a time. */
+    private void readRules(
+            MigrationTable table, SqlNames names, BiConsumer<String, List<SourceRule>> target)
+            throws SQLException {
+        String column = table.columns().get(0).name();
+        Batch batch = new Batch(target);
         database.forEach(
                 table.label(),
-                List.of("id", owner, "attribute", "op", "value"),
+                List.of("id", column, "attribute", "op", "value"),
                 ALL,
-                BY_ID,
+                List.of(column, "id"),
                 row -> {
                     String source = source(table.label(), row);
-                    SourceRule rule =
+                    batch.add(
+                            name(names, source, row.get(column)),
                             new SourceRule(
                                     source,
                                     row.get("attribute").strip(),
                                     row.get("op").strip(),
-                                    row.get("value"));
-                    if (ofGroups) {
-                        site.addGroupRule(table, name(groups, source, row.get(owner)), rule);
-                    } else {
-                        site.addUserRule(table, name(users, source, row.get(owner)), rule);
-                    }
+                                    row.get("value"),
+                                    SourceRule.Syntax.TABLE));
                 });
+        batch.flush();
+    }
+
+    /** Collects consecutive rows with one owner. */
+    private static final class Batch {
+        private final BiConsumer<String, List<SourceRule>> target;
+        private final List<SourceRule> rules = new ArrayList<>();
+        private String owner = "";
+
+        Batch(BiConsumer<String, List<SourceRule>> target) {
+            this.target = target;
+        }
+
+        void add(String name, SourceRule rule) {
+            if (!name.equals(owner)) {
+                flush();
+                owner = name;
+            }
+            rules.add(rule);
+        }
+
+        void flush() {
+            if (!rules.isEmpty()) {
+                target.accept(owner, List.copyOf(rules));
+                rules.clear();
+            }
+        }
     }
 
     private void addMembership(Map<String, String> row) {
         String source = source("radusergroup", row);
-        if (row.get("username").equals("DEFAULT")) {
-            site.findings().differs(source, row.get("groupname"), "default-profile");
+        if (row.get("username").equals("DEFAULT") && !site.configuration().isKnown()) {
+            site.findings().add(Effect.GAIN, source, row.get("groupname"), "default-profile");
         }
-        // An empty group name matches no rules.
-        if (!row.get("groupname").isEmpty()) {
-            site.addMembership(
-                    source,
-                    name(users, source, row.get("username")),
-                    name(groups, source, row.get("groupname")),
-                    row.get("priority").matches("-?\\d{1,9}")
-                            ? Long.parseLong(row.get("priority"))
-                            : 0);
-        }
+        site.addMembership(
+                source,
+                name(users, source, row.get("username")),
+                name(groups, source, row.get("groupname")),
+                row.get("priority").matches("-?\\d{1,9}")
+                        ? Long.parseLong(row.get("priority"))
+                        : 0);
     }
 
     private void addClient(Map<String, String> row) {
+        if (site.configuration().ignoresClientTable()) {
+            site.findings().add(Effect.GAIN, source("nas", row), "read_clients", "query");
+        }
         site.addClient(
                 new SourceClient(
                         source("nas", row),
@@ -133,7 +165,7 @@ final class SqlPolicy {
     private String name(SqlNames names, String source, String stored) {
         String name = names.register(stored);
         if (!name.equals(stored)) {
-            site.findings().converted(source, stored + " -> " + name, "spelling");
+            site.findings().add(Effect.SAME, source, stored + " -> " + name, "spelling");
         }
         return name;
     }

@@ -1,6 +1,5 @@
 package io.understudy.cli.freeradius;
 
-import io.understudy.aaa.policy.KnownPassword;
 import io.understudy.cli.Console;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,8 +18,6 @@ record UsersEntry(
         String name,
         List<SourceRule> checks,
         List<SourceRule> replies) {
-
-    static final String FALL_THROUGH = "Fall-Through";
 
     private static final Pattern ITEM =
             Pattern.compile("([\\w./-]+?(?::\\d+)?)\\s*([:+^<>!=-]=|[=!][~*]|[=<>])");
@@ -55,12 +52,15 @@ record UsersEntry(
         while (line.hasMore()) {
             Matcher item =
                     line.take(ITEM).orElseThrow(() -> line.expected("ATTRIBUTE OPERATOR VALUE"));
+            SourceRule.Syntax syntax =
+                    line.isAt("`") ? SourceRule.Syntax.PROGRAM : SourceRule.Syntax.FILE;
             items.add(
                     new SourceRule(
                             line.source(),
                             item.group(1).intern(),
                             item.group(2).intern(),
-                            rowValue(line)));
+                            rowValue(line),
+                            syntax));
             if (line.hasMore() && !line.skip(",")) {
                 throw line.expected(",");
             }
@@ -86,15 +86,13 @@ record UsersEntry(
 
     boolean fallsThrough() {
         return replies.stream()
-                .anyMatch(item -> item.is(FALL_THROUGH) && item.value().matches("(?i)yes|1"));
+                .filter(item -> item.is(SourceRule.FALL_THROUGH))
+                .limit(1)
+                .anyMatch(item -> item.value().matches("(?i)yes|1"));
     }
 
-    /** Returns whether it matches only some requests. */
-    boolean isConditional() {
-        return checks.stream()
-                .anyMatch(
-                        item ->
-                                !item.op().matches("[:+]?=")
-                                        && !KnownPassword.isPassword(item.attribute()));
+    /** Returns whether it matches every request, and no later entry applies. */
+    boolean endsSearch() {
+        return checks.stream().allMatch(SourceRule::assigns) && !fallsThrough();
     }
 }

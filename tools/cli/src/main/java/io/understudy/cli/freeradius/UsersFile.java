@@ -1,28 +1,26 @@
 package io.understudy.cli.freeradius;
 
-import io.understudy.aaa.migration.MigrationTable;
-import io.understudy.aaa.policy.RuleDifferences;
+import io.understudy.aaa.policy.RuleSupport;
+import io.understudy.cli.freeradius.Findings.Effect;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * Converts a {@code users} file to rows. A user's only entry becomes the user's own rows. {@code
- * DEFAULT} entries and repeated entries become groups, which are matched in order just as entries
- * are.
+ * Converts a {@code users} file to rows, after the SQL tables. A user's only entry becomes the
+ * user's own rows; all other entries become groups. Where order matters, an entry keeps its
+ * position in a row, by which the server applies it.
  */
 final class UsersFile {
 
     private final SiteBuilder site;
-    private final List<UsersEntry> defaults = new ArrayList<>();
-    private final Map<Integer, String> groupsByPosition = new HashMap<>();
-
     private final boolean withDatabase;
+    private int defaults;
+
+    /** The position of the first {@code DEFAULT} entry that always ends the search. */
+    private int end = Integer.MAX_VALUE;
 
     /**
      * @param withDatabase whether there are SQL users too, who reach every {@code DEFAULT} entry
@@ -32,59 +30,46 @@ final class UsersFile {
         this.site = site;
     }
 
-    void convert(List<UsersEntry> entries) {
+    /** Returns whether there are {@code DEFAULT} entries. */
+    boolean convert(List<UsersEntry> entries) {
+        int last =
+                entries.stream()
+                        .filter(entry -> !isDialUpExample(entry))
+                        .mapToInt(UsersEntry::position)
+                        .max()
+                        .orElse(0);
+        boolean reachesEnd = withDatabase || entries.stream().anyMatch(UsersEntry::fallsThrough);
         Map<String, List<UsersEntry>> users = new LinkedHashMap<>();
         for (UsersEntry entry : entries) {
-            if (entry.isDefault() && isDialUpExample(entry)) {
-                skipExample(entry, entries);
+            if (entry.position() > last) {
+                site.findings()
+                        .add(
+                                reachesEnd ? Effect.CHANGED : Effect.SAME,
+                                entry.source(),
+                                entry.name(),
+                                "dial-up");
             } else if (entry.isDefault()) {
-                addDefault(entry);
+                addDefault(isDialUpExample(entry) ? withoutHint(entry) : entry);
             } else {
                 users.computeIfAbsent(entry.name(), name -> new ArrayList<>(1)).add(entry);
             }
         }
         users.forEach(this::addUser);
+        return defaults > 0;
     }
 
-    private void skipExample(UsersEntry example, List<UsersEntry> entries) {
-        boolean reached =
-                entries.stream()
-                        .filter(entry -> !entry.isDefault())
-                        .anyMatch(
-                                entry ->
-                                        entry.fallsThrough()
-                                                || entry.position() > example.position());
-        if (reached || withDatabase) {
-            site.findings().differs(example.source(), example.name(), "dial-up");
-        } else {
-            site.findings().converted(example.source(), example.name(), "dial-up");
-        }
-    }
-
-    private void addDefault(UsersEntry entry) {
-        // As a group, an entry whose condition cannot be evaluated would reject every user.
-        Optional<RuleDifferences.Difference> unsupported =
-                entry.checks().stream()
-                        .flatMap(check -> check.differenceIn(MigrationTable.RADGROUPCHECK).stream())
-                        .filter(RuleDifferences.Difference::rejects)
-                        .findFirst();
-        if (unsupported.isPresent()) {
-            site.findings()
-                    .differs(
-                            entry.source(),
-                            entry.name(),
-                            "default-skipped",
-                            unsupported.get().why());
-            return;
-        }
-        defaults.add(entry);
-        site.findings().differs(entry.source(), addGroup(entry, defaults.size()), "default");
-    }
-
-    /** The file that FreeRADIUS ships has three such entries, which most sites never removed. */
+    /**
+     * The file that FreeRADIUS ships has three such entries, which most sites never removed. They
+     * matter only for the entries below, which they can hide.
+     */
     private static boolean isDialUpExample(UsersEntry entry) {
-        return entry.checks().size() == 1
-                && entry.checks().get(0).value().matches("PPP|C?SLIP")
+        return entry.isDefault()
+                && entry.checks().size() == 1
+                && entry.checks().stream()
+                        .allMatch(
+                                item ->
+                                        (item.attribute() + item.op() + item.value())
+                                                .matches("Framed-Protocol==PPP|Hint==C?SLIP"))
                 && entry.replies().stream()
                         .allMatch(
                                 item ->
@@ -92,62 +77,54 @@ final class UsersFile {
                                                 || item.is("Framed-Compression"));
     }
 
-    private String addGroup(UsersEntry entry, int number) {
-        String group = entry.name() + "#" + number;
-        groupsByPosition.put(entry.position(), group);
-        entry.checks()
-                .forEach(item -> site.addGroupRule(MigrationTable.RADGROUPCHECK, group, item));
-        entry.replies()
-                .forEach(item -> site.addGroupRule(MigrationTable.RADGROUPREPLY, group, item));
-        return group;
+    /** FreeRADIUS's own hints file sets these hints by the end of the user name. */
+    private static UsersEntry withoutHint(UsersEntry entry) {
+        SourceRule check = entry.checks().get(0);
+        String suffix = "[.]" + check.value().toLowerCase(Locale.ROOT) + "$";
+        return check.is("Hint")
+                ? new UsersEntry(
+                        entry.position(),
+                        entry.source(),
+                        entry.name(),
+                        List.of(SourceRule.of(check.source(), "User-Name", "=~", suffix)),
+                        entry.replies())
+                : entry;
+    }
+
+    private void addDefault(UsersEntry entry) {
+        defaults++;
+        String group = RuleSupport.DEFAULT_GROUP + defaults;
+        site.addEntryGroup(group, entry);
+        site.findings().add(Effect.CHANGED, entry.source(), group, "default-entry");
+        if (entry.checks().stream().anyMatch(item -> item.isAuthType("Accept"))) {
+            site.findings().add(Effect.CHANGED, entry.source(), group, "default-accepts");
+        }
+        if (entry.endsSearch()) {
+            end = Math.min(end, entry.position());
+        }
     }
 
     private void addUser(String name, List<UsersEntry> entries) {
-        List<UsersEntry> chain = reachable(entries);
-        List<UsersEntry> own = chain.stream().filter(entry -> !entry.isDefault()).toList();
-        for (UsersEntry entry : entries.subList(own.size(), entries.size())) {
-            site.findings().converted(entry.source(), name, "unreachable");
-        }
-        if (own.size() == 1) {
-            chain = addOwnRows(own.get(0), chain);
-        } else {
-            for (int i = 0; i < own.size(); i++) {
-                site.findings()
-                        .differs(own.get(i).source(), addGroup(own.get(i), i + 1), "repeated");
+        List<UsersEntry> reached = new ArrayList<>(1);
+        int limit = end;
+        for (UsersEntry entry : entries) {
+            if (entry.position() > limit) {
+                site.findings().add(Effect.SAME, entry.source(), name, "unreachable");
+            } else {
+                reached.add(entry);
+                limit = entry.endsSearch() ? entry.position() : limit;
             }
         }
-        chain.forEach(
-                entry ->
-                        site.addMembership(
-                                entry.source(), name, groupsByPosition.get(entry.position()), 1));
-    }
-
-    /** Returns the entries that FreeRADIUS may get to for a user, in its order. */
-    private List<UsersEntry> reachable(List<UsersEntry> own) {
-        List<UsersEntry> chain =
-                Stream.concat(own.stream(), defaults.stream())
-                        .sorted(Comparator.comparingInt(UsersEntry::position))
-                        .toList();
-        for (int i = 0; i < chain.size(); i++) {
-            if (!chain.get(i).isConditional() && !chain.get(i).fallsThrough()) {
-                return chain.subList(0, i + 1);
-            }
+        if (reached.size() == 1 && !site.hasChecks(name)) {
+            site.addOwnEntry(reached.get(0), defaults > 0);
+            return;
         }
-        return chain;
-    }
-
-    /** Returns the {@code DEFAULT} entries of the chain that apply together with the user's. */
-    private List<UsersEntry> addOwnRows(UsersEntry own, List<UsersEntry> chain) {
-        own.checks().forEach(item -> site.addUserRule(MigrationTable.RADCHECK, own.name(), item));
-        own.replies().stream()
-                .filter(item -> !item.is(UsersEntry.FALL_THROUGH))
-                .forEach(item -> site.addUserRule(MigrationTable.RADREPLY, own.name(), item));
-        return chain.stream()
-                .filter(
-                        entry ->
-                                entry.isDefault()
-                                        && (own.fallsThrough()
-                                                || entry.position() < own.position()))
-                .toList();
+        for (int i = 0; i < reached.size(); i++) {
+            UsersEntry entry = reached.get(i);
+            String group = name + "#" + (i + 1);
+            site.addEntryGroup(group, entry);
+            site.addEntryMembership(entry.source(), name, group);
+            site.findings().add(Effect.CHANGED, entry.source(), group, "entry-group");
+        }
     }
 }

@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,40 +35,26 @@ class FreeRadiusFilesTest {
         String none = directory.resolve("none").toString();
         terminal =
                 new Terminal(
-                        Map.of(
-                                "UNDERSTUDY_FILE",
-                                none,
-                                "UNDERSTUDY_ENDPOINTS",
-                                none,
-                                "KEY",
-                                "exported"),
-                        Locale.ROOT);
+                        Map.of("UNDERSTUDY_FILE", none, "UNDERSTUDY_ENDPOINTS", none), Locale.ROOT);
     }
 
     /** Returns the uploaded rows, one per line, with their values separated by spaces. */
     private String convert(String name, String text) throws IOException {
         Path file = Files.writeString(directory.resolve(name), text);
-        try (UploadFile upload = new UploadFile()) {
-            SiteBuilder site = new SiteBuilder(terminal.console(), upload);
-            if (name.equals("users")) {
-                new UsersFile(site, false).convert(UsersEntry.parse(terminal.console(), file));
-            } else {
-                new ClientsFile(terminal.console(), site).read(file);
-            }
-            upload.finish();
-            findings = site.findings().all().stream().map(Findings.Finding::code).toList();
-            List<String[]> rows =
-                    NodeClient.JSON
-                            .readerFor(String[].class)
-                            .<String[]>readValues(
-                                    NodeClient.JSON.createParser(
-                                            new GZIPInputStream(upload.rewind())))
-                            .readAll();
-            return rows.stream()
-                    .filter(row -> row.length > 2)
-                    .map(row -> String.join(" ", row) + "\n")
-                    .collect(Collectors.joining());
-        }
+        ImportedSite site =
+                new ImportedSite(name.equals("users") ? "--users" : "--clients", file.toString());
+        findings =
+                site.findings().stream()
+                        .filter(
+                                finding ->
+                                        finding.different()
+                                                || finding.effect() == Findings.Effect.SAME)
+                        .map(Findings.Finding::code)
+                        .toList();
+        return site.rows().stream()
+                .filter(row -> row[0].startsWith("rad") || row[0].equals("nas"))
+                .map(row -> String.join(" ", row) + "\n")
+                .collect(Collectors.joining());
     }
 
     @Test
@@ -95,7 +80,7 @@ class FreeRadiusFilesTest {
     }
 
     @Test
-    void usersJoinOnlyTheDefaultEntriesThatTheyReach() throws IOException {
+    void entriesKeepTheirPositions() throws IOException {
         String rows =
                 convert(
                         "users",
@@ -112,21 +97,28 @@ class FreeRadiusFilesTest {
                 """);
         assertEquals(
                 """
-                radgroupreply DEFAULT#1 Idle-Timeout = 60
+                radgroupcheck DEFAULT#1 Ldap-Group == gone
+                radgroupcheck DEFAULT#1 Auth-Type := Reject
+                radgroupcheck DEFAULT#1 Users-File-Entry := 1
+                radgroupcheck DEFAULT#2 Users-File-Entry := 6
+                radgroupreply DEFAULT#2 Idle-Timeout = 60
                 radcheck ann Cleartext-Password := a
-                radusergroup ann DEFAULT#1 1
+                radcheck ann Users-File-Entry := 2
+                radreply ann Fall-Through = Yes
                 radcheck bob Cleartext-Password := b
+                radcheck bob Users-File-Entry := 3
                 radgroupcheck cy#1 NAS-Port == 1
                 radgroupcheck cy#1 Cleartext-Password := c
-                radgroupcheck cy#2 Cleartext-Password := d
+                radgroupcheck cy#1 Users-File-Entry := 4
                 radusergroup cy cy#1 1
+                radgroupcheck cy#2 Cleartext-Password := d
+                radgroupcheck cy#2 Users-File-Entry := 5
                 radusergroup cy cy#2 2
-                radusergroup late DEFAULT#1 1
                 """,
                 rows);
         assertTrue(
                 findings.containsAll(
-                        List.of("default-skipped", "default", "repeated", "unreachable")),
+                        List.of("rejects", "default-entry", "entry-group", "unreachable")),
                 findings::toString);
     }
 
@@ -158,7 +150,7 @@ class FreeRadiusFilesTest {
         assertEquals(
                 "nas 10.0.0.0/8 10.0.0.0 cisco s#1 x yes null\nnas ap.example ap other exported null null\n",
                 rows);
-        assertEquals(List.of("duplicate-client", "client-kind"), findings);
+        assertEquals(List.of("client-kind", "duplicate-client"), findings);
     }
 
     @ParameterizedTest
@@ -185,6 +177,64 @@ class FreeRadiusFilesTest {
     }
 
     @Test
+    void unlangThatRejectsIsNotWaivedWithOtherDifferences() throws IOException {
+        Files.writeString(
+                directory.resolve("radiusd.conf"),
+                """
+                policy {
+                  only_staff {
+                    if (&User-Name !~ /^s#[0-9]{3}/) { # a comment
+                      reject
+                    }
+                  }
+                }
+                server default {
+                  authorize {
+                    only_staff
+                  }
+                }
+                """);
+        Path users = Files.writeString(directory.resolve("users"), "ann Cleartext-Password := a");
+        assertEquals(
+                ExitCode.FAILED,
+                terminal.run(
+                        "import",
+                        "freeradius",
+                        "--accept-differences",
+                        "--users",
+                        users.toString()));
+        assertTrue(terminal.out().contains("radiusd.conf:10  only_staff"), terminal.out());
+        assertTrue(terminal.err().contains("--accept-wider-access"), terminal.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            textBlock =
+                    """
+                    ann Cleartext-Password := `/bin/echo hunter2`
+                    ann Cleartext-Password := "%{sql:SELECT 'hunter2'}"
+                    ann Cleartext-Password := ""
+                    ann Cleartext-Password != hunter2
+                    ann NS-MTA-MD5-Password := hunter2, Cleartext-Password := a
+                    ann Auth-Type := Accept, Realm == NULL
+                    ann Auth-Type := Accept, Max-Data := 1
+                    ann Auth-Type := Accept, Mikrotik-Total-Limit := 1
+                    ann Auth-Type := Accept, Calling-Station-Id := "LONG"
+                    """)
+    void anEntryThatCannotBeRepresentedIsListedAndRejects(String entry) throws Exception {
+        Path users =
+                Files.writeString(
+                        directory.resolve("users"), entry.replace("LONG", "x".repeat(2000)));
+        ImportedSite site = new ImportedSite("--users", users.toString());
+        assertTrue(site.findings().stream().anyMatch(finding -> finding.code().equals("rejects")));
+        assertFalse(site.findings().toString().contains("hunter2"));
+        String why = ImportedSite.ask(site.policy(), new LoginRequests().encode("ann pap a")).why();
+        assertTrue(why.contains("lets nobody in") && !why.contains("hunter2"), why);
+    }
+
+    @Test
     void aPasswordInTheUrlIsRefused() {
         assertEquals(Optional.empty(), DatabaseUrl.parse("mariadb://radius:hunter2@db/radius"));
         assertEquals(
@@ -202,8 +252,11 @@ class FreeRadiusFilesTest {
                 terminal.run(
                         "import", "freeradius", "--dry-run", "--json", "--users", file.toString()),
                 terminal.err());
-        JsonNode finding = NodeClient.JSON.readTree(terminal.out()).at("/findings/0");
-        assertEquals("rejects", finding.path("code").asText());
+        JsonNode listed = NodeClient.JSON.readTree(terminal.out()).path("findings");
+        assertEquals(
+                List.of("no-configuration", "realms", "rejects"), listed.findValuesAsText("code"));
+        JsonNode finding = listed.get(2);
+        assertEquals("LOSS", finding.path("effect").asText());
         assertEquals(file + ":2", finding.at("/rows/0/source").asText());
         assertFalse(terminal.out().contains("hunter2"), terminal.out());
     }
