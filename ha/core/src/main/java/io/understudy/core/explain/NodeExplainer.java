@@ -258,6 +258,8 @@ public final class NodeExplainer {
         }
         if (!e.settings().automaticFallback()) {
             stop("FALL_BACK", "stop.FALLBACK_MANUAL", Optional.empty());
+        } else if (e.failsAtHome()) {
+            stop("FALL_BACK", "stop.FAILS_AT_HOME", Optional.empty());
         } else if (e.lastCopyFailed()) {
             stop("FALL_BACK", "stop.LAST_COPY_FAILED", Optional.empty());
         } else if (e.standbyBehind()) {
