@@ -38,7 +38,7 @@ public final class AlertSettingsFile {
         return Keys.write(settings, AlertKeys::settings);
     }
 
-    /** Returns a problem for each required credential that is missing. */
+    /** Returns a problem for each required credential or choice that is missing. */
     public static List<Problem> lacking(AlertSettings settings) {
         List<Problem> problems = new ArrayList<>();
         for (int i = 0; i < settings.destinations().size(); i++) {
@@ -59,6 +59,13 @@ public final class AlertSettingsFile {
                                 where + ".token",
                                 Phrase.of("missing"),
                                 Phrase.of("add-integration-key")));
+            } else if (one.channel() == AlertDestination.Channel.WEBHOOK
+                    && one.format().isAmbiguous(one.address())) {
+                problems.add(
+                        new Problem(
+                                where + ".format",
+                                Phrase.of("missing"),
+                                Phrase.of("choose-webhook-format")));
             }
             if (one.mail().filter(m -> !m.user().isEmpty() && m.password().isEmpty()).isPresent()) {
                 problems.add(missing(where, "password"));

@@ -17,9 +17,12 @@ public enum WebhookFormat {
     /** A Feishu or Lark custom bot. */
     FEISHU("feishu.cn", "larksuite.com", "larkoffice.com"),
     /** A Microsoft Teams workflow or incoming webhook. */
-    TEAMS("webhook.office.com"),
+    TEAMS("webhook.office.com", "environment.api.powerplatform.com"),
     /** The PagerDuty Events API v2. */
     PAGERDUTY("events.pagerduty.com", "events.eu.pagerduty.com");
+
+    /** Hosts of Logic Apps and of older Teams workflows. */
+    private static final String AMBIGUOUS = "logic.azure.com logic.azure.us logic.azure.cn";
 
     private final String domains;
 
@@ -32,12 +35,21 @@ public enum WebhookFormat {
         if (this != AUTO) {
             return this;
         }
-        String host = "." + URI.create(url).getHost().toLowerCase(Locale.ROOT);
         for (WebhookFormat format : values()) {
-            if (Stream.of(format.domains.split(" ")).anyMatch(d -> host.endsWith("." + d))) {
+            if (isIn(format.domains, url)) {
                 return format;
             }
         }
         return GENERIC;
+    }
+
+    /** Returns whether the format must be chosen, because the host of a valid URL does not tell. */
+    boolean isAmbiguous(String url) {
+        return this == AUTO && isIn(AMBIGUOUS, url);
+    }
+
+    private static boolean isIn(String domains, String url) {
+        String host = "." + URI.create(url).getHost().toLowerCase(Locale.ROOT);
+        return Stream.of(domains.split(" ")).anyMatch(domain -> host.endsWith("." + domain));
     }
 }

@@ -72,6 +72,13 @@ final class AlertSettingsRepository {
             Checked<AlertSettings> checked =
                     AlertSettingsFile.read(PeerJson.read(json, Object.class));
             if (checked.isGood()) {
+                List<Problem> lacking = AlertSettingsFile.lacking(checked.orThrow());
+                if (!lacking.isEmpty()) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "the alert settings are incomplete, so alerts may be lost: {0}",
+                            lacking);
+                }
                 return checked.orThrow();
             }
             LOG.log(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.understudy.core.config.address.WebhookUrl;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,23 @@ class WebhookUrlTest {
     }
 
     @Test
+    void aHostOfBothTeamsAndLogicAppsNeedsAFormatButStoredSettingsAreStillRead() {
+        Map<String, Object> hook =
+                new HashMap<>(
+                        hook(
+                                "flow",
+                                "https://prod-07.westeurope.logic.azure.com:443/workflows/x?sig=x"));
+        assertEquals(
+                "destinations[0].format",
+                AlertSettingsFile.lacking(read(hook).orThrow()).get(0).field());
+
+        for (String format : List.of("teams", "generic")) {
+            hook.put("format", format);
+            assertEquals(List.of(), AlertSettingsFile.lacking(read(hook).orThrow()));
+        }
+    }
+
+    @Test
     void pagerDutyNeedsItsIntegrationKey() {
         AlertSettings settings =
                 read(hook("page", "https://events.pagerduty.com/v2/enqueue")).orThrow();
@@ -82,6 +100,7 @@ class WebhookUrlTest {
         "https://open.feishu.cn/open-apis/bot/v2/hook/x, FEISHU",
         "https://open.larksuite.com/open-apis/bot/v2/hook/x, FEISHU",
         "https://contoso.webhook.office.com/webhookb2/x, TEAMS",
+        "https://default0a.4e.environment.api.powerplatform.com:443/powerautomate/x?sig=x, TEAMS",
         "https://Events.EU.pagerduty.com/v2/enqueue, PAGERDUTY",
         "https://notdingtalk.com/dingtalk.com, GENERIC",
         "https://hooks.slack.com/services/x, GENERIC"
