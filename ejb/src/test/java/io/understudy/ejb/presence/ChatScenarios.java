@@ -9,7 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs all chat scenarios on one pair of servers. A subclass chooses the ejabberd version. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ChatScenarios implements DeliveryScenarios, RoomScenarios, AccountScenarios {
+abstract class ChatScenarios
+        implements DeliveryScenarios, RoomScenarios, AccountScenarios, InputScenarios {
 
     private final String settings;
     private ChatPair pair;

@@ -4,15 +4,14 @@ import static io.understudy.ejb.presence.PresenceBench.A;
 import static io.understudy.ejb.presence.PresenceBench.ALPHA;
 import static io.understudy.ejb.presence.PresenceBench.B;
 import static io.understudy.ejb.presence.PresenceBench.BETA;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
+import io.understudy.presence.bench.ScramClient;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -34,16 +33,30 @@ class PresenceNewerEjabberdTest extends ChatScenarios {
     }
 
     /** Logs ann in by SASL2 (XEP-0388) with Bind 2, and returns the server's answer. */
-    private static String login(BareStream stream, String resume) throws IOException {
-        String plain =
-                Base64.getEncoder().encodeToString(("\0ann\0" + ChatSite.PASSWORD).getBytes(UTF_8));
+    private static String login(BareStream stream, String identity, String resume)
+            throws IOException {
+        ScramClient scram = new ScramClient(identity, "ann", ChatSite.PASSWORD);
+        String challenge =
+                stream.ask(
+                        "<authenticate xmlns='urn:xmpp:sasl:2' mechanism='SCRAM-SHA-1'><initial-response>"
+                                + scram.first()
+                                + "</initial-response>"
+                                + resume
+                                + "<bind xmlns='urn:xmpp:bind:0'><enable xmlns='urn:xmpp:sm:3' resume='true'/></bind></authenticate>",
+                        "<challenge.*?</challenge>");
         return stream.ask(
-                "<authenticate xmlns='urn:xmpp:sasl:2' mechanism='PLAIN'><initial-response>"
-                        + plain
-                        + "</initial-response>"
-                        + resume
-                        + "<bind xmlns='urn:xmpp:bind:0'><enable xmlns='urn:xmpp:sm:3' resume='true'/></bind></authenticate>",
-                "<success.*</success>");
+                "<response xmlns='urn:xmpp:sasl:2'>" + scram.last(challenge) + "</response>",
+                "<success.*</success>|<failure.*</failure>");
+    }
+
+    @Test
+    void aSasl2LoginThatNamesAnotherUserIsRefused() throws Exception {
+        try (BareStream stream = connect(A)) {
+            String answer = login(stream, "bob@" + ChatSite.DOMAIN, "");
+
+            assertTrue(
+                    answer.startsWith("<failure xmlns='urn:xmpp:sasl:2'><invalid-authzid"), answer);
+        }
     }
 
     private BareStream connect(String place) throws Exception {
@@ -60,7 +73,7 @@ class PresenceNewerEjabberdTest extends ChatScenarios {
         ChatDevice bob = pair().online("bob", "desk", B);
         String resume;
         try (BareStream first = connect(A)) {
-            String id = login(first, "").replaceAll(".*<enabled [^>]*id='([^']*)'.*", "$1");
+            String id = login(first, "", "").replaceAll(".*<enabled [^>]*id='([^']*)'.*", "$1");
             String features = first.await("<stream:features(/>|>.*?</stream:features>)");
             assertFalse(features.contains("<sm "), features);
             ChatDevice phone = new ChatDevice(first).appear(0);
@@ -74,7 +87,7 @@ class PresenceNewerEjabberdTest extends ChatScenarios {
         }
 
         try (BareStream second = connect(place)) {
-            String answer = login(second, resume);
+            String answer = login(second, "", resume);
             assertTrue(answer.contains(outcome), answer);
             ChatDevice phone = new ChatDevice(second).appear(0);
             bob.chat("ann", "last");

@@ -193,6 +193,27 @@ class PresenceServersTest {
     }
 
     @Test
+    void aPlainLoginThatNamesAnotherUserIsRefused() throws Exception {
+        bench.add("one", A);
+        bench.add("other", A);
+        for (String name : List.of("one", "listed-1")) {
+            for (String identity :
+                    List.of("other", "other@" + ChatSite.DOMAIN, "listed-2", "unknown")) {
+                try (BareStream stream = new BareStream(bench.site, address(A), bench.port)) {
+                    assertFalse(
+                            stream.authenticate(identity, name, ChatSite.PASSWORD),
+                            name + " as " + identity);
+                }
+            }
+            try (BareStream stream = new BareStream(bench.site, address(A), bench.port)) {
+                assertTrue(
+                        stream.authenticate(name + "@" + ChatSite.DOMAIN, name, ChatSite.PASSWORD));
+                assertTrue(stream.heard().contains(">PLAIN<"), stream::heard);
+            }
+        }
+    }
+
+    @Test
     void aSessionEndsWithItsUsersPasswordAndARemovedUserLeavesNoContact() throws Exception {
         bench.add("one", A);
         bench.add("other", B);

@@ -82,7 +82,7 @@ final class EjabberdConfiguration {
                 negotiation_timeout: 180
                 c2s_protocol_options: [no_sslv3, no_tlsv1, no_tlsv1_1, cipher_server_preference, no_compression]
                 # Channel binding as ejabberd has it does not work with TLS 1.3.
-                disable_sasl_mechanisms: [X-OAUTH2, SCRAM-SHA-1-PLUS]
+                disable_sasl_mechanisms: [X-OAUTH2, SCRAM-SHA-1-PLUS%s]
                 shaper: {usual: {rate: 50000, burst_size: 500000}}
                 shaper_rules: {client: usual, max_user_sessions: 20}
                 sm_db_type: understudy
@@ -100,6 +100,8 @@ final class EjabberdConfiguration {
                         .formatted(
                                 quoted(settings.domain()),
                                 quoted(certificate.toString()),
+                                // Only a directory needs the password itself.
+                                settings.directory().isPresent() ? "" : ", PLAIN",
                                 quoted(database.host()),
                                 database.port(),
                                 quoted(settings.database().database()),
@@ -130,7 +132,7 @@ final class EjabberdConfiguration {
                     line.formatted(
                             features.webPort().getAsInt(),
                             "ejabberd_http, tls: true, backlog: 1024, protocol_options: [no_sslv3, no_tlsv1, no_tlsv1_1],"
-                                    + " request_handlers: {/ws: ejabberd_http_ws, /upload: understudy_upload}"));
+                                    + " request_handlers: {/ws: understudy_websocket, /upload: understudy_upload}"));
         }
         if (!features.pushServices().isEmpty()) {
             text.append(line.formatted(features.serverPort(), "ejabberd_s2s_in, " + limits));

@@ -50,9 +50,11 @@ public final class EjabberdFiles {
                     "understudy_departed.erl",
                     "understudy_homes.erl",
                     "understudy_link.erl",
+                    "understudy_login.erl",
                     "understudy_mailbox.erl",
                     "understudy_occupant.erl",
                     "understudy_orders.erl",
+                    "understudy_pep.erl",
                     "understudy_poller.erl",
                     "understudy_receipts.erl",
                     "understudy_recipients.erl",
@@ -63,7 +65,8 @@ public final class EjabberdFiles {
                     "understudy_stanzas.erl",
                     "understudy_streams.erl",
                     "understudy_upload.erl",
-                    "understudy_upload_store.erl");
+                    "understudy_upload_store.erl",
+                    "understudy_websocket.erl");
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(2);
     private static final int SHORTEST_KEY = 32;
 

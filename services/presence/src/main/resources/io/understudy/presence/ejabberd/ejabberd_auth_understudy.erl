@@ -18,6 +18,7 @@ store_type(_Host) -> scram.
 use_cache(_Host) -> false.
 
 get_password(User, _Host) ->
+    understudy_login:checks_password_of(User),
     case read(User) of
         {_Home, Scram, _IsReused} = Account when Scram /= <<>> ->
             %% The same process opens the session, and needs no second question then.

@@ -12,7 +12,8 @@ start(Host, _Options) ->
     [Module:start(Host)
      || Module <- [understudy_homes, understudy_streams, understudy_receipts, understudy_mailbox,
                    understudy_delivery, understudy_room_messages, understudy_rooms,
-                   understudy_occupant, understudy_roster_sync, understudy_account]],
+                   understudy_occupant, understudy_roster_sync, understudy_account,
+                   understudy_login, understudy_pep, understudy_upload]],
     understudy_upload_store:start(),
     understudy_affiliations:start(),
     understudy_poller:start(),

@@ -2,7 +2,8 @@
 %% servers have, so a slot is valid on either one.
 -module(understudy_upload).
 
--export([process/2]).
+-export([start/1, process/2]).
+-export([on_slot_request/6]).
 
 -include("xmpp.hrl").
 -include("ejabberd_http.hrl").
@@ -24,6 +25,15 @@
                  <<".mp3">> => <<"audio/mpeg">>, <<".ogg">> => <<"audio/ogg">>,
                  <<".mp4">> => <<"video/mp4">>, <<".webm">> => <<"video/webm">>,
                  <<".txt">> => <<"text/plain; charset=utf-8">>}).
+
+-spec start(binary()) -> ok.
+start(Host) -> mod_understudy:add_hooks(Host, ?MODULE, [{http_upload_slot_request, on_slot_request, 50}]).
+
+%% Only its URL protects a file. Before 26.07, mod_http_upload draws the secret part from the
+%% default generator of this process, whose output is predictable.
+on_slot_request(Verdict, _Host, _User, _Directory, _Size, _Language) ->
+    crypto:rand_seed(),
+    Verdict.
 
 -spec process([binary()], #request{}) -> {pos_integer(), list(), term()}.
 process([_, _, _] = Slot, #request{method = 'PUT', length = Size, raw_path = Target} = Request) ->

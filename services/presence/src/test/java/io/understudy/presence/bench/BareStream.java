@@ -22,6 +22,8 @@ public final class BareStream implements AutoCloseable {
             "<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='"
                     + ChatSite.DOMAIN
                     + "'%s>";
+    private static final String SASL = "xmlns='urn:ietf:params:xml:ns:xmpp-sasl'";
+    private static final String ANSWER = "<success|<challenge.*?</challenge>|<failure.*?</failure>";
     private static final int PATIENCE_MILLIS = 30_000;
 
     private final String header;
@@ -57,22 +59,41 @@ public final class BareStream implements AutoCloseable {
         reader = new InputStreamReader(next.getInputStream(), StandardCharsets.UTF_8);
     }
 
-    /** Gives name and password; returns whether they are taken. */
+    /** Logs in by SCRAM, or by PLAIN if only that is offered; returns whether it succeeded. */
     public boolean authenticate(String name, String password) throws IOException {
-        String words =
-                Base64.getEncoder()
-                        .encodeToString(
-                                ("\0" + name + "\0" + password).getBytes(StandardCharsets.UTF_8));
-        if (ask(
-                        "<auth xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='PLAIN'>"
-                                + words
-                                + "</auth>",
-                        "<success|</failure>")
-                .startsWith("</")) {
+        return authenticate("", name, password);
+    }
+
+    /** Does the same with an authorization identity, unless that is empty. */
+    public boolean authenticate(String identity, String name, String password) throws IOException {
+        String answer;
+        if (heard().contains(">SCRAM-SHA-1<")) {
+            ScramClient scram = new ScramClient(identity, name, password);
+            answer = auth("SCRAM-SHA-1", scram.first());
+            if (answer.startsWith("<challenge")) {
+                answer =
+                        ask("<response " + SASL + ">" + scram.last(answer) + "</response>", ANSWER);
+            }
+        } else {
+            answer = authenticatePlain(identity, name, password);
+        }
+        if (!answer.startsWith("<success")) {
             return false;
         }
         ask(header, "</stream:features>");
         return true;
+    }
+
+    /** Tries PLAIN, whether or not it is offered, and returns the server's answer. */
+    public String authenticatePlain(String identity, String name, String password)
+            throws IOException {
+        byte[] message =
+                String.join("\0", identity, name, password).getBytes(StandardCharsets.UTF_8);
+        return auth("PLAIN", Base64.getEncoder().encodeToString(message));
+    }
+
+    private String auth(String mechanism, String message) throws IOException {
+        return ask("<auth %s mechanism='%s'>%s</auth>".formatted(SASL, mechanism, message), ANSWER);
     }
 
     /** Opens a session with acknowledgements; returns the name by which its stream is resumed. */
