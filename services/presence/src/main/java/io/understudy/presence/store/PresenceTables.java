@@ -49,6 +49,15 @@ public final class PresenceTables {
                 statement.execute(
                         "ALTER TABLE archive ADD COLUMN origin_id text, ALTER COLUMN id TYPE bigint; ALTER SEQUENCE archive_id_seq AS bigint");
             }
+            // ejabberd 26.03 needs this column, and earlier versions insert rows without it.
+            if (BoundSql.number(
+                            connection,
+                            "SELECT count(*) FROM pg_attribute WHERE attrelid = to_regclass('rosterusers') AND attname = 'approved' AND atthasdef")
+                    == 0) {
+                statement.execute(
+                        "ALTER TABLE rosterusers ADD COLUMN IF NOT EXISTS approved boolean NOT NULL DEFAULT false;"
+                                + " ALTER TABLE rosterusers ALTER COLUMN approved SET DEFAULT false");
+            }
         }
         connection.commit();
     }

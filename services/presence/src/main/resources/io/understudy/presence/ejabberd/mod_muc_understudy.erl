@@ -2,8 +2,14 @@
 %% error as a room that does not exist, and anyone could then create the room and own its archive.
 -module(mod_muc_understudy).
 
+%% Running rooms and their occupants are in Mnesia, and nothing is imported.
+-backend_of({mod_muc, [register_online_room, unregister_online_room, find_online_room,
+                       find_online_room_by_pid, get_online_rooms, count_online_rooms, rsm_supported,
+                       register_online_user, unregister_online_user, count_online_rooms_by_user,
+                       get_online_rooms_by_user, import]}).
+
 -export([init/2, store_room/5, restore_room/3, forget_room/3, get_rooms/2, can_use_nick/4,
-         get_nick/3, set_nick/4, get_subscribed_rooms/3, remove_user/2]).
+         get_nick/3, get_nicks/2, set_nick/4, get_subscribed_rooms/3, remove_user/2]).
 -export([set_affiliation/6, set_affiliations/4, get_affiliation/5, get_affiliations/3,
          search_affiliation/4]).
 
@@ -34,6 +40,9 @@ get_rooms(Host, Domain) -> mod_muc_sql:get_rooms(Host, Domain).
 can_use_nick(Host, Domain, Jid, Nick) -> mod_muc_sql:can_use_nick(Host, Domain, Jid, Nick).
 
 get_nick(Host, Domain, Jid) -> mod_muc_sql:get_nick(Host, Domain, Jid).
+
+%% Nobody may register a nickname.
+get_nicks(_Host, _Domain) -> [].
 
 set_nick(Host, Domain, Jid, Nick) -> mod_muc_sql:set_nick(Host, Domain, Jid, Nick).
 

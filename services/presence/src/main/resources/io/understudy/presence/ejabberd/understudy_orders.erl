@@ -15,8 +15,7 @@ start() ->
 loop(Port, Listening) ->
     receive
         {Port, {data, {eol, Line}}} ->
-            #{<<"id">> := Id, <<"order">> := Order, <<"with">> := With} =
-                jiffy:decode(Line, [return_maps]),
+            #{<<"id">> := Id, <<"order">> := Order, <<"with">> := With} = decode(Line),
             {Answer, Now} = obey(Order, With, Listening),
             say(Port, Answer#{id => Id}),
             loop(Port, Now);
@@ -24,7 +23,18 @@ loop(Port, Listening) ->
             erlang:halt(0)
     end.
 
-say(Port, Answer) -> port_command(Port, [jiffy:encode(Answer), $\n]).
+say(Port, Answer) -> port_command(Port, [encode(Answer), $\n]).
+
+%% From 24.06 ejabberd wraps its JSON library, and on Erlang 27 it comes without jiffy.
+decode(Text) -> call_first([{misc, json_decode, [Text]}, {jiffy, decode, [Text, [return_maps]]}]).
+
+encode(Term) -> call_first([{misc, json_encode, [Term]}, {jiffy, encode, [Term]}]).
+
+call_first([{Module, Function, Arguments} | Others]) ->
+    case Others == [] orelse erlang:function_exported(Module, Function, length(Arguments)) of
+        true -> apply(Module, Function, Arguments);
+        false -> call_first(Others)
+    end.
 
 obey(<<"tell">>, Told, Listening) ->
     Former = persistent_term:get(understudy_told, #{}),
