@@ -1,6 +1,8 @@
 package io.understudy.ejb;
 
+import io.understudy.access.api.AccessServices;
 import io.understudy.ejb.management.ServiceRegistry;
+import io.understudy.ejb.presence.PasswordChangeAuditor;
 import io.understudy.ejb.services.ServiceManagement;
 import io.understudy.ejb.services.ServiceRuntime;
 import io.understudy.node.access.NodeAccess;
@@ -31,10 +33,12 @@ public class ServiceManager implements ConsoleServices {
     @Inject private ServiceRegistry registry;
 
     private volatile ServiceRuntime runtime;
+    private volatile PasswordChangeAuditor auditor;
 
     @PostConstruct
     void start() {
         source.access().ifPresent(this::run);
+        source.accessServices().ifPresent(this::audit);
     }
 
     private void run(NodeAccess node) {
@@ -44,8 +48,14 @@ public class ServiceManager implements ConsoleServices {
         runtime = created;
     }
 
+    private void audit(AccessServices access) {
+        auditor = new PasswordChangeAuditor(registry, access.audit());
+        auditor.start();
+    }
+
     @PreDestroy
     void stop() {
+        Optional.ofNullable(auditor).ifPresent(PasswordChangeAuditor::close);
         Optional.ofNullable(runtime).ifPresent(ServiceRuntime::close);
     }
 

@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.access.api.AuditLog;
+import io.understudy.ejb.management.BeanContainer;
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
 import java.io.IOException;
@@ -145,6 +147,42 @@ interface AccountScenarios {
             assertTrue(login.authenticate("ann", "新しい password"));
         }
         desk.ping();
+    }
+
+    @Test
+    default void eachPasswordChangeIsAuditedOnceAndChangesStopWithoutAnAuditLog() throws Exception {
+        MemoryAuditLog audit = new MemoryAuditLog();
+        ChatDevice cy = pair().online("cy", "desk", B);
+        String change =
+                "<query xmlns='jabber:iq:register'><username>cy</username><password>%s</password></query>";
+        try (PasswordChangeAuditor auditor =
+                new PasswordChangeAuditor(
+                        BeanContainer.registry(pair().directory.resolve("run")), audit)) {
+            auditor.poll();
+            audit.records.clear();
+            audit.writable = false;
+            for (int i = 0; i < 5; i++) {
+                cy.ok("set", DOMAIN, change.formatted("password-" + i));
+                auditor.poll();
+            }
+            assertTrue(
+                    cy.iq("set", DOMAIN, change.formatted("password-5"))
+                            .contains("<resource-constraint"));
+
+            audit.writable = true;
+            auditor.poll();
+            cy.ok("set", DOMAIN, change.formatted("password-6"));
+            auditor.poll();
+            auditor.poll();
+        }
+
+        assertEquals(6, audit.records.size());
+        AuditLog.Deed first = audit.records.get(0);
+        assertEquals(
+                List.of("cy@" + DOMAIN, "chat", "XMPP presence/users/cy", "DONE"),
+                List.of(first.who(), first.how(), first.object(), first.outcome()));
+        assertTrue(first.from().startsWith("127."), first.from());
+        assertFalse(audit.records.toString().contains("password-"));
     }
 
     @Test

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -214,6 +216,46 @@ interface RoomScenarios {
         assertJoinAnswer("role='visitor' affiliation='none'", bob, moderated);
         assertJoinAnswer("role='participant' affiliation='none'", bob, open);
         assertJoinAnswer("affiliation='member'", pair().online("cy", "desk", B), closed);
+    }
+
+    @Test
+    default void aRoomThatCannotStartBlocksOnlyItsOwnRemovedUsersAndIsGivenUp() throws Exception {
+        String options =
+                "[{persistent,true},{affiliations,[{{<<\"dee\">>,<<\""
+                        + DOMAIN
+                        + "\">>,<<>>},{owner,<<>>}}]}%s]";
+        String insert =
+                "INSERT INTO muc_room (name, host, opts) VALUES ('%s', 'conference."
+                        + DOMAIN
+                        + "', '%s')";
+        pair().postgres.query(insert.formatted("broken", options.formatted(",{subscribers,17}")));
+        pair().postgres.query(insert.formatted("unreadable", "[{"));
+        try {
+            pair().bench.add("dee", "");
+            pair().bench.users().remove("dee");
+            pair().bench.users().remove("bob");
+            pair().bench.add("dee", "");
+            pair().bench.add("bob", "");
+
+            pair().online("bob", "desk", B);
+            Path log = pair().directory.resolve("presence-alpha/own/ejabberd.log");
+            PresenceBench.until(
+                    "the server gives up",
+                    () ->
+                            Files.readString(log)
+                                    .contains("dee cannot be revoked in these rooms: broken."));
+            assertEquals(
+                    "dee", pair().postgres.query("SELECT name FROM understudy_presence_removal"));
+
+            pair().postgres
+                    .query(
+                            "UPDATE muc_room SET opts = '"
+                                    + options.formatted("")
+                                    + "' WHERE name = 'broken'");
+            assertJoinAnswer("affiliation='none'", pair().online("dee", "desk", B), room("broken"));
+        } finally {
+            pair().postgres.query("DELETE FROM muc_room WHERE name IN ('broken', 'unreadable')");
+        }
     }
 
     @Test

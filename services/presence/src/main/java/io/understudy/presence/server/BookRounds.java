@@ -8,6 +8,7 @@ import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.store.PresenceTables;
 import io.understudy.presence.store.ServerBook;
+import io.understudy.presence.store.audit.PasswordChange;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Connection;
@@ -47,6 +48,7 @@ final class BookRounds implements Closeable {
         try {
             if (!copy.isConnected()) {
                 connection = copy.connect();
+                PasswordChange.SCHEMA.bringUpToDate(connection);
                 PresenceTables.addEjabberd(connection, settings.tablesFile());
             }
             talk();

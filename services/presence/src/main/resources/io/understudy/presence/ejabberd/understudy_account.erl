@@ -15,6 +15,8 @@
 -define(MAX_PASSWORD, 256).
 -define(ITERATIONS, 4096).
 
+-define(MAX_QUEUED_CHANGES, 5).
+
 -spec start(binary()) -> ok.
 start(Host) ->
     mod_understudy:add_hooks(Host, ?MODULE, [{user_send_packet, on_send, 40},
@@ -44,18 +46,18 @@ on_send(Unchanged) ->
 answer(#iq{type = get} = Iq, User) ->
     xmpp:make_iq_result(Iq, #register{registered = true, username = User, password = <<>>});
 answer(Iq, User) ->
-    case change(catch xmpp:get_subtag(Iq, #register{}), User) of
+    case change(catch xmpp:get_subtag(Iq, #register{}), User, misc:ip_to_list(xmpp:get_meta(Iq, ip))) of
         ok -> xmpp:make_iq_result(Iq);
         %% The answer must not quote the password.
         Error -> xmpp:make_error(Iq#iq{sub_els = []}, Error)
     end.
 
-change(#register{remove = false, username = Name, password = Password}, User)
+change(#register{remove = false, username = Name, password = Password}, User, Address)
   when is_binary(Name), is_binary(Password) ->
     Length = string:length(Password),
     case {jid:nodeprep(Name), jid:resourceprep(Password)} of
         {User, Prepared} when Prepared /= error, Length >= ?MIN_PASSWORD, Length =< ?MAX_PASSWORD ->
-            store(User, scram(Password));
+            store(User, scram(Password), Address);
         {User, _} ->
             Text = io_lib:format("The password needs ~b to ~b printable characters",
                                  [?MIN_PASSWORD, ?MAX_PASSWORD]),
@@ -63,20 +65,28 @@ change(#register{remove = false, username = Name, password = Password}, User)
         _ ->
             xmpp:err_not_allowed(<<"You can change only your own password">>, <<"en">>)
     end;
-change(#register{remove = true}, _User) ->
+change(#register{remove = true}, _User, _Address) ->
     xmpp:err_not_allowed(<<"Only an administrator can remove an account">>, <<"en">>);
-change(_Malformed, _User) ->
+change(_Malformed, _User, _Address) ->
     xmpp:err_bad_request().
 
+%% A change needs its audit record, so changes stop while their queue is not emptied.
+store(User, Scram, Address) ->
+    [[Queued]] = rows(["SELECT count(*) FROM understudy_presence_password_change WHERE name = ", text(User)]),
+    case {understudy_homes:password(), binary_to_integer(Queued) < ?MAX_QUEUED_CHANGES} of
+        {<<>>, _} -> xmpp:err_not_allowed(<<"Change this password in your site's directory">>, <<"en">>);
+        {_, false} -> xmpp:err_resource_constraint(<<"Too many password changes; try again later">>, <<"en">>);
+        {Current, true} -> replace(User, Current, Scram, Address)
+    end.
+
 %% The user's other sessions end. One that was opened with an older password changes nothing.
-store(User, Scram) ->
-    Current = understudy_homes:password(),
-    case Current /= <<>> andalso
-            rows(["WITH changed AS (UPDATE understudy_presence_user SET scram = ", text(Scram),
-                  " WHERE name = ", text(User), " AND scram IN (", text(Current), ",", text(Scram),
-                  ") RETURNING 1) SELECT * FROM changed"]) of
-        false ->
-            xmpp:err_not_allowed(<<"Change this password in your site's directory">>, <<"en">>);
+replace(User, Current, Scram, Address) ->
+    Id = str:to_hexlist(crypto:strong_rand_bytes(16)),
+    case rows(["WITH changed AS (UPDATE understudy_presence_user SET scram = ", text(Scram),
+               " WHERE name = ", text(User), " AND scram IN (", text(Current), ",", text(Scram),
+               ") RETURNING name), queued AS (INSERT INTO understudy_presence_password_change"
+               " (id, name, address) SELECT ", text(Id), ", name, ", text(Address),
+               " FROM changed ON CONFLICT DO NOTHING) SELECT 1 FROM changed"]) of
         [] ->
             xmpp:err_not_authorized();
         [_] ->

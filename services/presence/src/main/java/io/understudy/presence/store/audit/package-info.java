@@ -1,0 +1,2 @@
+/** Changes by chat users, queued for the audit log. */
+package io.understudy.presence.store.audit;
