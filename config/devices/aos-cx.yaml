@@ -56,10 +56,13 @@ interfaces:
     - [{ in: 'interface {interface}', line: ' +vrf attach (?<vrf>\S+)' }]
     - [{ line: 'interface (?={interface}$)(?<vrf>mgmt)' }]
   address: [[{ in: 'interface {interface}', line: ' +ip (?:address|static) (?<address>[\d.]+)/\d+' }]]
+  to-server:
+    - [{ line: '(?:(?:snmp|radius|tacacs)-server host|logging) {address} (?:.* )?vrf (?<vrf>\S+).*' }]
 servers:
   - subject: TRAP_RECEIVER
     line: 'snmp-server host (?<address>[\d.]+) trap version {version} {community}(?: port (?<port>\d+))?(?: vrf (?<vrf>\S+))?(?: .*)?'
     other: 'snmp-server host (?<address>[\d.]+) trap version (?<version>\S+) \S+ (?<community>\S+)(?: port (?<port>\d+))?(?: vrf (?<vrf>\S+))?(?: .*)?'
+    related: [[{ line: 'snmp-server host {address} inform(?=(?:.* vrf (?<vrf>\S+))?) .+' }]]
     add: ['snmp-server host {address} trap version {version} {community} port {port}{? vrf {vrf}}']
     remove: ['no snmp-server host {address} trap version {version} {community} port {port}{? vrf {vrf}}']
   - subject: LOGIN_SERVER

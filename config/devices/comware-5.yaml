@@ -48,11 +48,15 @@ interfaces:
   by-address: [[{ in: 'interface (?<interface>\S+)', line: ' +ip address {address} .+' }]]
   vrf: [[{ in: 'interface {interface}', line: ' +ip binding vpn-instance (?<vrf>\S+)' }]]
   address: [[{ in: 'interface {interface}', line: ' +ip address (?<address>[\d.]+) \S+' }]]
+  to-server:
+    - [{ line: ' *(?:snmp-agent target-host .*udp-domain|ntp-service unicast-server|(?:primary|secondary) \S+) {address} (?:.* )?vpn-instance (?<vrf>\S+).*' }]
+    - [{ line: ' *(?:info-center loghost|ntp-service unicast-server) vpn-instance (?<vrf>\S+) {address}(?: .*)?' }]
 servers:
   - subject: TRAP_RECEIVER
     line: ' *snmp-agent target-host trap address udp-domain (?<address>\S+)(?: udp-port (?<port>\d+))?(?: dscp \d+)?(?: vpn-instance (?<vrf>\S+))? params securityname {community} {version}(?: .*)?'
     # Address, VPN and name identify a target. A line without a version sends SNMPv1.
     other: ' *snmp-agent target-host trap address udp-domain (?<address>\S+)(?: udp-port (?<port>\d+))?(?: dscp \d+)?(?: vpn-instance (?<vrf>\S+))? params securityname (?<community>\S+)(?: (?<version>v.+))?'
+    related: [[{ line: ' *snmp-agent target-host inform address udp-domain {address}(?=(?:.* vpn-instance (?<vrf>\S+))?) .+' }]]
     add: ['snmp-agent target-host trap address udp-domain {address} udp-port {port}{? vpn-instance {vrf}} params securityname {community} {version}']
     remove: ['undo snmp-agent target-host trap address udp-domain {address} params securityname {community}{? vpn-instance {vrf}}']
     source: [[{ line: ' *snmp-agent trap source (?<interface>\S+)' }]]

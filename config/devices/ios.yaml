@@ -64,6 +64,14 @@ interfaces:
   by-address: [[{ in: 'interface (?<interface>\S+).*', line: ' +ip address {address} .+' }]]
   vrf: [[{ in: 'interface {interface}(?: .*)?', line: ' +(?:ip )?vrf forwarding (?<vrf>\S+)' }]]
   address: [[{ in: 'interface {interface}(?: .*)?', line: ' +ip address (?<address>[\d.]+) \S+' }]]
+  to-server:
+    - [{ line: '(?:snmp-server host|logging(?: host| server)?) {address} vrf (?<vrf>\S+).*' }]
+    - [{ line: 'ntp server vrf (?<vrf>\S+) {address}(?: .*)?' }]
+    - - { in: 'aaa group server \S+ (?<group>\S+)', line: ' +server(?:-private)? {address}(?: .*)?' }
+      - { in: 'aaa group server \S+ {group}', line: ' +(?:ip )?vrf forwarding (?<vrf>\S+)' }
+    - - { in: 'radius server (?<name>\S+)', line: ' +address ipv4 {address}(?: .*)?' }
+      - { in: 'aaa group server radius (?<group>\S+)', line: ' +server name {name}' }
+      - { in: 'aaa group server radius {group}', line: ' +(?:ip )?vrf forwarding (?<vrf>\S+)' }
 definition:
   in: 'radius server (?<name>\S+)'
   line: ' +address ipv4 (?<address>\S+) auth-port (?<port>\d+) acct-port \d+'
@@ -82,6 +90,7 @@ servers:
     line: 'snmp-server host (?<address>[\d.]+)(?: vrf (?<vrf>\S+))? (?:traps )?version {version} {community}(?: +udp-port (?<port>\d+))?(?: .*)?'
     # A new line may overwrite an earlier one for that host. A line without a version sends SNMPv1.
     other: 'snmp-server host (?<address>[\d.]+)(?: vrf (?<vrf>\S+))?(?: traps)?(?: version (?<version>1|2c|3 \S+))? (?!(?:informs|vrf|version) )(?<community>\S+)(?: +udp-port (?<port>\d+))?(?: .*)?'
+    related: [[{ line: 'snmp-server host {address}(?: vrf (?<vrf>\S+))? informs .+' }]]
     add: ['snmp-server host {address}{? vrf {vrf}} version {version} {community} udp-port {port}']
     remove: ['no snmp-server host {address}{? vrf {vrf}} version {version} {community} udp-port {port}']
     source: [[{ line: 'snmp-server (?:trap-source|source-interface traps) (?<interface>\S+)' }]]

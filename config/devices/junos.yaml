@@ -65,11 +65,20 @@ interfaces:
     - - { line: 'set interfaces (?={interface} )(?:fxp0|em0|me0|vme|re\d:mgmt-0) .+' }
       - { line: 'set system management-instance' }
       - { line: 'set routing-instances (?<vrf>mgmt_junos) .+' }
+  to-server:
+    - - { line: 'set snmp v3 target-address (?<target>\S+) address {address}' }
+      - { line: 'set snmp v3 target-address {target} routing-instance (?<vrf>\S+)' }
+    - [{ line: 'set (?:access|system) (?:radius-server|tacplus-server|syslog host|ntp server) {address} routing-instance (?<vrf>\S+)' }]
+    - - { line: ' set snmp trap-group (?<group>\S+) targets {address}' }
+      - { line: ' set snmp trap-group {group} routing-instance (?<vrf>\S+)' }
 servers:
   - subject: TRAP_RECEIVER
     section: traps
     line: ' set snmp trap-group \S+ targets (?<address>[\d.]+)'
     with: [' set snmp trap-group "?{community}"? destination-port (?<port>\d+)']
+    related:
+      - - { line: 'set snmp v3 target-address (?<target>\S+) address {address}' }
+        - { line: 'set snmp v3 target-address {target} routing-instance (?<vrf>\S+)' }
     add: ['set snmp trap-group "{community}" targets {address}']
     remove: ['delete snmp trap-group "{community}" targets {address}']
   - subject: LOGIN_SERVER
@@ -91,9 +100,11 @@ servers:
         - 'set access radius-server {address} timeout {seconds}'
         - 'set access radius-server {address} retry {tries}'
       remove: ['delete access radius-server {address}']
-    source:
-      - - { line: 'set access profile {scheme} radius authentication-server (?<server>\S+)' }
-        - { line: 'set access radius-server {server} source-address (?<address>\S+)' }
+    source: [[{ line: 'set access radius-server {server} source-address (?<address>\S+)' }]]
+    source-line:
+      line: 'set access radius-server {address} source-address (?<source>\S+)'
+      add: ['set access radius-server {address} source-address {source}']
+      remove: ['delete access radius-server {address} source-address']
   - subject: ACCOUNTING_SERVER
     ordered: true
     line: 'set access profile {scheme} radius accounting-server (?<address>[\d.]+)'
@@ -123,7 +134,11 @@ built-in:
         - 'set system radius-server {address} retry {tries}'
         - '{?set system radius-server {address} routing-instance {vrf}}'
       remove: ['delete system radius-server {address}']
-      source: [[{ line: 'set system radius-server \S+ source-address (?<address>\S+)' }]]
+      source: [[{ line: 'set system radius-server {server} source-address (?<address>\S+)' }]]
+      source-line:
+        line: 'set system radius-server {address} source-address (?<source>\S+)'
+        add: ['set system radius-server {address} source-address {source}']
+        remove: ['delete system radius-server {address} source-address']
 settings:
   # A group that sends only SNMPv1 then sends both versions, as one without a version does.
   - subject: TRAPS

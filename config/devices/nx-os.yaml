@@ -52,6 +52,10 @@ interfaces:
   by-address: [[{ in: 'interface (?<interface>\S+)', line: ' +ip address {address}/.+' }]]
   vrf: [[{ in: 'interface {interface}', line: ' +vrf member (?<vrf>\S+)' }]]
   address: [[{ in: 'interface {interface}', line: ' +ip address (?<address>[\d.]+)/\d+' }]]
+  to-server:
+    - [{ line: '(?:snmp-server host|logging server|ntp server) {address} (?:.* )?use-vrf (?<vrf>\S+).*' }]
+    - - { in: 'aaa group server \S+ (?<group>\S+)', line: ' +server {address}' }
+      - { in: 'aaa group server \S+ {group}', line: ' +use-vrf (?<vrf>\S+)' }
 servers:
   - subject: TRAP_RECEIVER
     line: 'snmp-server host (?<address>[\d.]+) traps version {version} {community}(?: udp-port (?<port>\d+))?'

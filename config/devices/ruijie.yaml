@@ -59,11 +59,17 @@ interfaces:
   by-address: [[{ in: 'interface (?<interface>.+)', line: ' +ip address {address} .+' }]]
   vrf: [[{ in: 'interface {interface}', line: ' +(?:ip )?vrf forwarding (?<vrf>\S+)' }]]
   address: [[{ in: 'interface {interface}', line: ' +ip address (?<address>[\d.]+) \S+' }]]
+  to-server:
+    - [{ line: '(?:snmp-server host|logging(?: host| server)?) {address} vrf (?<vrf>\S+).*' }]
+    - [{ line: 'ntp server vrf (?<vrf>\S+) {address}(?: .*)?' }]
+    - - { in: 'aaa group server \S+ (?<group>\S+)', line: ' +server(?:-private)? {address}(?: .*)?' }
+      - { in: 'aaa group server \S+ {group}', line: ' +(?:ip )?vrf forwarding (?<vrf>\S+)' }
 servers:
   - subject: TRAP_RECEIVER
     # A community that is printed encrypted cannot be compared.
     line: 'snmp-server host (?:oob )?(?<address>[\d.]+)(?: vrf (?<vrf>\S+))?(?: traps)? version {version} (?:7 \S+|(?:0 )?{community})(?: udp-port (?<port>\d+))?(?: .*)?'
     other: 'snmp-server host (?<address>[\d.]+)(?: vrf (?<vrf>\S+))?(?: traps)?(?: version (?<version>1|2c|3 \S+))? (?!(?:informs|vrf|version) )(?:[07] )?(?<community>\S+)(?: udp-port (?<port>\d+))?(?: .*)?'
+    related: [[{ line: 'snmp-server host {address}(?: vrf (?<vrf>\S+))? informs .+' }]]
     add: ['snmp-server host {address}{? vrf {vrf}} traps version {version} {community} udp-port {port}']
     remove: ['no snmp-server host {address}{? vrf {vrf}} traps version {version} {community} udp-port {port}']
     source: [[{ line: 'snmp-server trap-source (?<interface>.+)' }]]

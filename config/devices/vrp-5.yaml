@@ -58,33 +58,36 @@ interfaces:
   by-address: [[{ in: 'interface (?<interface>\S+)', line: ' +ip address {address} .+' }]]
   vrf: [[{ in: 'interface {interface}', line: ' +ip binding vpn-instance (?<vrf>\S+)' }]]
   address: [[{ in: 'interface {interface}', line: ' +ip address (?<address>[\d.]+) \S+' }]]
+  to-server:
+    - [{ line: '(?:snmp-agent target-host .*udp-domain|info-center loghost|ntp(?:-service)? unicast-server| +(?:radius|hwtacacs).server \S+) {address} (?:.* )?vpn-instance (?<vrf>\S+).*' }]
 servers:
   - subject: TRAP_RECEIVER
     # A community that is printed encrypted cannot be compared.
     line: 'snmp-agent target-host (?:host-name \S+ )?trap address udp-domain (?<address>[\d.]+)(?=(?:.* udp-port (?<port>\d+))?)(?=(?:.* vpn-instance (?<vrf>\S+))?).* params securityname (?:cipher \S+|{community}) {version}(?: .*)?'
     other: 'snmp-agent target-host (?:host-name \S+ )?trap address udp-domain (?<address>[\d.]+)(?=(?:.* udp-port (?<port>\d+))?)(?=(?:.* vpn-instance (?<vrf>\S+))?).* params securityname (?:cipher )?(?<community>\S+)(?: (?<version>v1|v2c|v3))?(?: .*)?'
+    related: [[{ line: 'snmp-agent target-host (?:host-name \S+ )?inform address udp-domain {address}(?=(?:.* vpn-instance (?<vrf>\S+))?) .+' }]]
     add: ['snmp-agent target-host trap address udp-domain {address} udp-port {port}{? vpn-instance {vrf}} params securityname {community} {version}']
     remove: ['undo snmp-agent target-host trap address udp-domain {address} udp-port {port}{? vpn-instance {vrf}} params securityname {community}']
     source: [[{ line: 'snmp-agent trap source (?<interface>\S+)' }]]
   - subject: LOGIN_SERVER
     section: scheme
     ordered: true
-    line: ' +radius-server authentication (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* weight (?<weight>\d+))?)(?: .*)?'
+    line: ' +radius-server authentication (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* source (?<source>\d*[A-Za-z-]+ ?\d\S*))?)(?=(?:.* weight (?<weight>\d+))?)(?: .*)?'
     defaults: { weight: 80 }
     by-place: { weight: [100, 80] }
-    add: ['radius-server authentication {address} {port}{? vpn-instance {vrf}} weight {weight}']
+    add: ['radius-server authentication {address} {port}{? vpn-instance {vrf}}{? source {source}} weight {weight}']
     remove: ['undo radius-server authentication {address} {port}{? vpn-instance {vrf}}']
     source:
-      - [{ in: 'radius-server template {scheme}', line: ' +radius-server authentication .* source ip-address (?<address>\S+).*' }]
-      - - { in: 'radius-server template {scheme}', line: ' +radius-server authentication .* source (?<type>[A-Za-z]+) ?(?<number>\d+).*' }
+      - [{ in: 'radius-server template {scheme}', line: ' +radius-server authentication {server} (?:.* )?source ip-address (?<address>\S+).*' }]
+      - - { in: 'radius-server template {scheme}', line: ' +radius-server authentication {server} (?:.* )?source (?<type>\d*[A-Za-z-]+) ?(?<number>\d\S*).*' }
         - { line: '(?i)interface (?<interface>{type}{number})' }
   - subject: ACCOUNTING_SERVER
     section: scheme
     ordered: true
-    line: ' +radius-server accounting (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* weight (?<weight>\d+))?)(?: .*)?'
+    line: ' +radius-server accounting (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* source (?<source>\d*[A-Za-z-]+ ?\d\S*))?)(?=(?:.* weight (?<weight>\d+))?)(?: .*)?'
     defaults: { weight: 80 }
     by-place: { weight: [100, 80] }
-    add: ['radius-server accounting {address} {port}{? vpn-instance {vrf}} weight {weight}']
+    add: ['radius-server accounting {address} {port}{? vpn-instance {vrf}}{? source {source}} weight {weight}']
     remove: ['undo radius-server accounting {address} {port}{? vpn-instance {vrf}}']
 settings:
   - subject: TRAPS

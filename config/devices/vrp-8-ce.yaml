@@ -29,25 +29,28 @@ servers:
     # A community that is printed encrypted cannot be compared.
     line: 'snmp-agent target-host (?:host-name \S+ )?trap address udp-domain (?<address>[\d.]+)(?=(?:.* udp-port (?<port>\d+))?)(?=(?:.* vpn-instance (?<vrf>\S+))?).* params securityname (?:cipher \S+|{community}) {version}(?: .*)?'
     other: 'snmp-agent target-host (?:host-name \S+ )?trap address udp-domain (?<address>[\d.]+)(?=(?:.* udp-port (?<port>\d+))?)(?=(?:.* vpn-instance (?<vrf>\S+))?).* params securityname (?:cipher )?(?<community>\S+)(?: (?<version>v1|v2c|v3))?(?: .*)?'
+    related: [[{ line: 'snmp-agent target-host (?:host-name \S+ )?inform address udp-domain {address}(?=(?:.* vpn-instance (?<vrf>\S+))?) .+' }]]
     add: ['snmp-agent target-host trap address udp-domain {address} udp-port {port}{? vpn-instance {vrf}} params securityname {community} {version}']
     remove: ['undo snmp-agent target-host trap address udp-domain {address} udp-port {port}{? vpn-instance {vrf}} params securityname {community}']
     source: [[{ line: 'snmp-agent trap source (?<interface>\S+)' }]]
   - subject: LOGIN_SERVER
     section: scheme
-    line: '(?:(?=.* secondary$) +|(?<first> +))radius server authentication (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?<rest> .*?)??(?: secondary)?'
-    first: ['radius server authentication {address} {port}{? vpn-instance {vrf}} shared-key-cipher {secret}']
+    line: '(?:(?=.* secondary$) +|(?<first> +))radius server authentication (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* source (?<source>\d*[A-Za-z-]+ ?\d\S*))?)(?<rest> .*?)??(?: secondary)?'
+    first: ['radius server authentication {address} {port}{? vpn-instance {vrf}}{? source {source}} shared-key-cipher {secret}']
     remove-first: [undo radius server authentication]
-    add: ['radius server authentication {address} {port}{? vpn-instance {vrf}} shared-key-cipher {secret} secondary']
+    add: ['radius server authentication {address} {port}{? vpn-instance {vrf}}{? source {source}} shared-key-cipher {secret} secondary']
     remove: ['undo radius server authentication {address} {port}{? vpn-instance {vrf}} secondary']
     keep: ['radius server authentication {address} {port}{rest} secondary']
     source:
-      - [{ in: 'radius server group {scheme}', line: ' +radius server authentication .* source ip-address (?<address>\S+).*' }]
+      - [{ in: 'radius server group {scheme}', line: ' +radius server authentication {server} (?:.* )?source ip-address (?<address>\S+).*' }]
+      - - { in: 'radius server group {scheme}', line: ' +radius server authentication {server} (?:.* )?source (?<type>\d*[A-Za-z-]+) ?(?<number>\d\S*).*' }
+        - { line: '(?i)interface (?<interface>{type}{number})' }
   - subject: ACCOUNTING_SERVER
     section: scheme
-    line: '(?:(?=.* secondary$) +|(?<first> +))radius server accounting (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?<rest> .*?)??(?: secondary)?'
-    first: ['radius server accounting {address} {port}{? vpn-instance {vrf}} shared-key-cipher {secret}']
+    line: '(?:(?=.* secondary$) +|(?<first> +))radius server accounting (?<address>[\d.]+) (?<port>\d+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* source (?<source>\d*[A-Za-z-]+ ?\d\S*))?)(?<rest> .*?)??(?: secondary)?'
+    first: ['radius server accounting {address} {port}{? vpn-instance {vrf}}{? source {source}} shared-key-cipher {secret}']
     remove-first: [undo radius server accounting]
-    add: ['radius server accounting {address} {port}{? vpn-instance {vrf}} shared-key-cipher {secret} secondary']
+    add: ['radius server accounting {address} {port}{? vpn-instance {vrf}}{? source {source}} shared-key-cipher {secret} secondary']
     remove: ['undo radius server accounting {address} {port}{? vpn-instance {vrf}} secondary']
     keep: ['radius server accounting {address} {port}{rest} secondary']
 settings:

@@ -24,23 +24,26 @@ servers:
     # A community that is printed encrypted cannot be compared.
     line: 'snmp-agent target-host (?:host-name \S+ )?trap address udp-domain (?<address>[\d.]+)(?=(?:.* udp-port (?<port>\d+))?)(?=(?:.* vpn-instance (?<vrf>\S+))?).* params securityname (?:cipher \S+|{community}) {version}(?: .*)?'
     other: 'snmp-agent target-host (?:host-name \S+ )?trap address udp-domain (?<address>[\d.]+)(?=(?:.* udp-port (?<port>\d+))?)(?=(?:.* vpn-instance (?<vrf>\S+))?).* params securityname (?:cipher )?(?<community>\S+)(?: (?<version>v1|v2c|v3))?(?: .*)?'
+    related: [[{ line: 'snmp-agent target-host (?:host-name \S+ )?inform address udp-domain {address}(?=(?:.* vpn-instance (?<vrf>\S+))?) .+' }]]
     add: ['snmp-agent target-host trap address udp-domain {address} udp-port {port}{? vpn-instance {vrf}} params securityname {community} {version}']
     remove: ['undo snmp-agent target-host trap address udp-domain {address} udp-port {port}{? vpn-instance {vrf}} params securityname {community}']
     source: [[{ line: 'snmp-agent trap source (?<interface>\S+)' }]]
   - subject: LOGIN_SERVER
     section: scheme
     ordered: true
-    line: ' +radius-server (?:shared-key-cipher \S+ )?authentication (?<address>[\d.]+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?: (?:vpn-instance|shared-key-cipher|source(?: ip-address)?) \S+)* (?<port>\d+)(?: .*)?'
-    add: ['radius-server authentication {address}{? vpn-instance {vrf}} {port}']
+    line: ' +radius-server (?:shared-key-cipher \S+ )?authentication (?<address>[\d.]+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* source (?<source>\d*[A-Za-z-]+ ?\d\S*))?)(?: (?:vpn-instance|shared-key-cipher) \S+| source \d*[A-Za-z-]+ ?\d\S*)* (?<port>\d+)(?: .*)?'
+    add: ['radius-server authentication {address}{? vpn-instance {vrf}}{? source {source}} {port}']
     remove: ['undo radius-server authentication {address}{? vpn-instance {vrf}} {port}']
     source:
-      - [{ in: 'radius-server group {scheme}', line: ' +radius-server authentication .* source ip-address (?<address>\S+).*' }]
+      - [{ in: 'radius-server group {scheme}', line: ' +radius-server (?:shared-key-cipher \S+ )?authentication {server} (?:.* )?source ip-address (?<address>\S+).*' }]
+      - - { in: 'radius-server group {scheme}', line: ' +radius-server (?:shared-key-cipher \S+ )?authentication {server} (?:.* )?source (?<type>\d*[A-Za-z-]+) ?(?<number>\d\S*).*' }
+        - { line: '(?i)interface (?<interface>{type}{number})' }
       - [{ in: 'radius-server group {scheme}', line: ' +radius-server source interface (?<interface>\S+)' }]
   - subject: ACCOUNTING_SERVER
     section: scheme
     ordered: true
-    line: ' +radius-server (?:shared-key-cipher \S+ )?accounting (?<address>[\d.]+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?: (?:vpn-instance|shared-key-cipher|source(?: ip-address)?) \S+)* (?<port>\d+)(?: .*)?'
-    add: ['radius-server accounting {address}{? vpn-instance {vrf}} {port}']
+    line: ' +radius-server (?:shared-key-cipher \S+ )?accounting (?<address>[\d.]+)(?=(?:.* vpn-instance (?<vrf>\S+))?)(?=(?:.* source (?<source>\d*[A-Za-z-]+ ?\d\S*))?)(?: (?:vpn-instance|shared-key-cipher) \S+| source \d*[A-Za-z-]+ ?\d\S*)* (?<port>\d+)(?: .*)?'
+    add: ['radius-server accounting {address}{? vpn-instance {vrf}}{? source {source}} {port}']
     remove: ['undo radius-server accounting {address}{? vpn-instance {vrf}} {port}']
 settings:
   - subject: TRAPS

@@ -491,6 +491,16 @@ class InventoryServiceTest {
             assertTrue(logins.isPossible());
             assertTrue(logins.arrived("understudy-x", "floor-1", "10.77.0.100"));
             assertFalse(logins.arrived("understudy-x", "floor-1", "10.77.0.2"));
+            assertTrue(logins.arrived("understudy-x", "floor-1", "203.0.113.1"), "on no interface");
+            assertFalse(logins.arrived("understudy-y", "floor-1", "203.0.113.1"));
+            try (ReachRound beta = reach("beta")) {
+                beta.introduce(List.of());
+                assertFalse(logins.arrived("understudy-x", "floor-1", "127.0.0.1"));
+                beta.introduce(List.of("127.0.0.1"));
+                assertTrue(
+                        logins.arrived("understudy-x", "floor-1", "127.0.0.1"),
+                        "a virtual address");
+            }
         } finally {
             postgres.query("DROP TABLE radpostauth");
         }

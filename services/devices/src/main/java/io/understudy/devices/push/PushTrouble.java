@@ -54,6 +54,8 @@ public record PushTrouble(Cause cause, Map<String, String> values, String words)
         NOT_DONE,
         /** No test login arrived at a server: {@code server}. */
         NO_TEST_LOGIN,
+        /** A test login arrived, but the device took no answer to it: {@code server}. */
+        NO_TEST_ANSWER,
         /** A new administrator login failed after the change: {@code why}. */
         NEW_LOGIN_FAILED,
         /** After a rollback the configuration differs from the one read before: {@code what}. */

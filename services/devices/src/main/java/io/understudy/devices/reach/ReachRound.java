@@ -59,10 +59,15 @@ public final class ReachRound implements Closeable {
         this.node = node;
     }
 
-    /** Tells the other nodes where this one listens: so they know by whom a login was answered. */
-    public void introduce() {
+    /**
+     * Records this node's own addresses, which show whether the right node answered a test login.
+     *
+     * @param virtual addresses to leave out, because they may move at any time
+     */
+    public void introduce(List<String> virtual) {
         try {
-            List<String> addresses = addresses();
+            List<String> addresses =
+                    addresses().stream().filter(one -> !virtual.contains(one)).toList();
             connections.change(
                     connection -> {
                         try (PreparedStatement insert =

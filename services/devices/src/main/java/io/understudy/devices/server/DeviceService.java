@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -98,7 +99,11 @@ public final class DeviceService implements MonitoredService {
         open.push(worker);
         ReachRound reach = new ReachRound(connections, targets, visits, clock, settings.node());
         open.push(reach);
-        open.push(RepeatedWork.every(INTRODUCTION, "device-node", reach::introduce));
+        open.push(
+                RepeatedWork.every(
+                        INTRODUCTION,
+                        "device-node",
+                        () -> reach.introduce(told.map(ToldState::addresses).orElse(List.of()))));
         open.push(RepeatedWork.every(REACH, "device-reach", reach::lookAtAll));
         open.push(RepeatedWork.every(NEW_DEVICES, "device-new", reach::lookAtNew));
         health = new DeviceHealth(connections, seal, settings.keyFile());

@@ -140,6 +140,19 @@ final class KnownServers {
                 : read(list, list.section(), List.of(list.formOf(list.other())), wantedPort);
     }
 
+    /** Returns the source in a server's line of its own; empty if there is none. */
+    String separateSource(Servers list, String address) {
+        return Stream.ofNullable(list.sourceLine())
+                .flatMap(
+                        source ->
+                                configuration.find(
+                                        Placeholders.pattern(
+                                                source.line(), Map.of("address", address))))
+                .map(found -> found.group("source"))
+                .findFirst()
+                .orElse("");
+    }
+
     /** Returns the global lines that entries of a spelling depend on. */
     List<ServerEntry> hosts(Servers list, Form form, int wantedPort) {
         Form host = new Form(form.host().line(), null, null, form.defaults(), null, null, null);

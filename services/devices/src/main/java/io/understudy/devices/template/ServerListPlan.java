@@ -22,6 +22,10 @@ final class ServerListPlan {
     private final WantedList wanted;
     private final Servers list;
     private final String vrf;
+
+    /** For our entries that have none; empty unless the device sets the source per server. */
+    private final String source;
+
     private final IntentValues values;
     private final KnownServers known;
     private final ServerDefinitions definitions;
@@ -37,12 +41,14 @@ final class ServerListPlan {
     ServerListPlan(
             WantedList wanted,
             String vrf,
+            String source,
             IntentValues values,
             KnownServers known,
             ServerDefinitions definitions,
             ChangeList changes) {
         this.wanted = wanted;
         this.vrf = vrf;
+        this.source = source;
         this.values = values;
         this.known = known;
         this.definitions = definitions;
@@ -70,6 +76,7 @@ final class ServerListPlan {
                 add(address);
             }
         }
+        addMissingSources(builtIn);
         if (secretsAreWrong) {
             renewSecrets(builtIn);
         }
@@ -105,8 +112,53 @@ final class ServerListPlan {
     private Map<String, String> valuesOf(String address) {
         Map<String, String> its = values.with(address, wanted.port());
         its.put("vrf", vrf.equals(known.sectionVrf(list)) ? "" : vrf);
+        its.put("source", find(address).map(this::sourceOf).orElse(source));
         its.putAll(list.valuesAt(wanted.addresses().indexOf(address)));
         return its;
+    }
+
+    /** Returns the values with which one of our entries is entered again. */
+    private Map<String, String> valuesOf(ServerEntry entry) {
+        Map<String, String> its = entry.values(values.all());
+        its.put("source", sourceOf(entry));
+        return its;
+    }
+
+    private String sourceOf(ServerEntry entry) {
+        return entry.group("source").isEmpty() ? source : entry.group("source");
+    }
+
+    private boolean lacksSource(ServerEntry entry) {
+        return isOurs(entry)
+                && !source.isEmpty()
+                && Placeholders.hasGroup(entry.form().line(), "source")
+                && entry.group("source").isEmpty();
+    }
+
+    private FactDifference missingSource(String address) {
+        return new FactDifference(
+                list.subject(), place(address), address, address + " source " + source);
+    }
+
+    /** Without the source, requests would come from an address that may not be a RADIUS client. */
+    private void addMissingSources(boolean inPlace) {
+        List<ServerEntry> lacking = there.stream().filter(this::lacksSource).toList();
+        if (!lacking.isEmpty()) {
+            rewrite(missingSource(lacking.get(0).address()), lacking, inPlace);
+        }
+        if (list.sourceLine() == null || source.isEmpty()) {
+            return;
+        }
+        for (String address : wanted.addresses()) {
+            if (known.separateSource(list, address).isEmpty()) {
+                Map<String, String> its = valuesOf(address);
+                changes.add(
+                        find(address).isPresent() ? missingSource(address) : null,
+                        null,
+                        fill(list.sourceLine().add(), its),
+                        fill(list.sourceLine().remove(), its));
+            }
+        }
     }
 
     private Map<String, String> hostValuesOf(String address) {
@@ -183,7 +235,7 @@ final class ServerListPlan {
 
     /** Returns the commands that replace one of our entries by what a new one would be. */
     private List<String> enterAnew(ServerEntry entry) {
-        Map<String, String> its = entry.values(values.all());
+        Map<String, String> its = valuesOf(entry);
         List<String> lines = new ArrayList<>(fill(entry.form().remove(), its));
         its.putAll(list.valuesAt(wanted.addresses().indexOf(entry.address())));
         lines.addAll(fill(entry.form().add(), its));
@@ -218,19 +270,17 @@ final class ServerListPlan {
             }
         }
         if (!inline.isEmpty()) {
-            renewInlineSecrets(inline, inPlace);
+            rewrite(wrongSecret(inline.get(0)), inline, inPlace);
         }
     }
 
-    private void renewInlineSecrets(List<ServerEntry> ours, boolean inPlace) {
+    /** Enters our entries again, with the wanted secret and source. */
+    private void rewrite(FactDifference difference, List<ServerEntry> ours, boolean inPlace) {
         List<String> lines = new ArrayList<>();
         List<String> back = new ArrayList<>();
         for (ServerEntry entry : ours) {
             if (entry.isFirst() || inPlace) {
-                lines.addAll(
-                        fill(
-                                inPlace ? entry.form().add() : list.first(),
-                                entry.values(values.all())));
+                lines.addAll(fill(inPlace ? entry.form().add() : list.first(), valuesOf(entry)));
                 back.add(entry.command());
             } else {
                 lines.addAll(enterAnew(entry));
@@ -239,7 +289,7 @@ final class ServerListPlan {
         if (!inPlace) {
             back.addAll(restoreOrder(there));
         }
-        changes.add(wrongSecret(ours.get(0)), list.section(), lines, back);
+        changes.add(difference, list.section(), lines, back);
     }
 
     /** Makes the preferred server the primary one; the one that was there stays in the list. */
@@ -257,7 +307,10 @@ final class ServerListPlan {
         lines.addAll(fill(list.first(), its));
         if (before.isPresent()) {
             Map<String, String> old = before.get().values(its);
-            lines.addAll(fill(list.keep(), old));
+            lines.addAll(
+                    lacksSource(before.get())
+                            ? fill(list.add(), valuesOf(before.get()))
+                            : fill(list.keep(), old));
             back.addAll(fill(list.remove(), old));
             back.add(before.get().command());
         } else {

@@ -4,6 +4,7 @@ import io.understudy.devices.intent.FactDifference.Subject;
 import io.understudy.devices.push.PushWarning;
 import io.understudy.devices.template.TemplateFile.Interfaces;
 import io.understudy.devices.template.TemplateFile.Servers;
+import io.understudy.devices.template.TemplateFile.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /** Finds the VRF in which a device reaches our servers, and the address that it sends from. */
 final class ServerRouting {
 
-    private static final Interfaces NO_INTERFACES = new Interfaces(null, null, null, null);
+    private static final Interfaces NO_INTERFACES = new Interfaces(null, null, null, null, null);
 
     private final TemplateFile file;
     private final KnownServers known;
@@ -26,6 +27,9 @@ final class ServerRouting {
 
     /** The interface with the address that we connect to. */
     private final Optional<String> management;
+
+    /** A server that has a source of its own, in the device's words. */
+    private record ServerSource(String server, String source) {}
 
     ServerRouting(
             TemplateFile file,
@@ -47,8 +51,8 @@ final class ServerRouting {
 
     /**
      * Returns the VRF for our entries in a list; empty for the global table. The evidence, best
-     * first: our addresses in this list, in another list, the interface that we connect to, and the
-     * list's other entries.
+     * first: our addresses in this list, in another list, in the lines of other features, the
+     * interface that we connect to, and the list's other entries.
      */
     String vrfOf(WantedList wanted) {
         Servers list = wanted.list();
@@ -66,6 +70,7 @@ final class ServerRouting {
                                                 ? loginVrf()
                                                 : Optional.empty())
                         .or(() -> vrfOfOurs(lists.stream()))
+                        .or(() -> choose(vrfsIn(interfaces.toServer(), wanted).toList()))
                         .or(() -> management.map(this::vrfOfInterface))
                         .orElseGet(() -> commonVrf(wanted));
         // An entry cannot leave its section's VRF for the global table.
@@ -81,18 +86,27 @@ final class ServerRouting {
         return lists.stream().filter(one -> one.isOf(Subject.LOGIN_SERVER)).findFirst();
     }
 
-    /** Of several VRFs a named one wins: an entry without one is more often the mistake. */
     private Optional<String> vrfOfOurs(Stream<WantedList> where) {
-        List<String> vrfs =
-                where.flatMap(
-                                one ->
-                                        entries(one)
-                                                .filter(
-                                                        entry ->
-                                                                one.addresses()
-                                                                        .contains(entry.address())))
-                        .map(ServerEntry::vrf)
-                        .toList();
+        return choose(where.flatMap(this::vrfsOfOurs).toList());
+    }
+
+    private Stream<String> vrfsOfOurs(WantedList wanted) {
+        return Stream.concat(
+                entries(wanted)
+                        .filter(entry -> wanted.addresses().contains(entry.address()))
+                        .map(ServerEntry::vrf),
+                vrfsIn(wanted.list().related(), wanted));
+    }
+
+    /** Returns the VRFs that a query finds for our addresses. */
+    private Stream<String> vrfsIn(List<List<Step>> chains, WantedList wanted) {
+        return wanted.addresses().stream()
+                .flatMap(address -> query.all(chains, Map.of("address", address)).stream())
+                .map(found -> file.vrfName(found.getOrDefault("vrf", "")));
+    }
+
+    /** Of several VRFs a named one wins: an entry without one is more often the mistake. */
+    private Optional<String> choose(List<String> vrfs) {
         return management
                 .map(this::vrfOfInterface)
                 .filter(vrfs::contains)
@@ -119,14 +133,50 @@ final class ServerRouting {
         return query.first(interfaces.address(), Map.of("interface", name), "address");
     }
 
+    /**
+     * Returns the source to write on our entries in a list; empty unless the device sets one per
+     * server. Accounting uses that of logins, which is the registered client address.
+     */
+    String entrySource(WantedList wanted) {
+        return loginList()
+                .filter(logins -> wanted.list().subject().isOfLogins())
+                .flatMap(this::serverSource)
+                .map(ServerSource::source)
+                .orElse("");
+    }
+
+    /** Returns the first source of a server in our VRF; our servers count before others. */
+    private Optional<ServerSource> serverSource(WantedList wanted) {
+        String vrf = vrfOf(wanted);
+        List<ServerEntry> entries =
+                entries(wanted).filter(entry -> entry.vrf().equals(vrf)).toList();
+        return Stream.concat(
+                        wanted.addresses().stream(), entries.stream().map(ServerEntry::address))
+                .flatMap(server -> sourcesOf(server, wanted.list(), entries))
+                .findFirst();
+    }
+
+    private Stream<ServerSource> sourcesOf(String server, Servers list, List<ServerEntry> entries) {
+        return Stream.concat(
+                        Stream.of(known.separateSource(list, server)),
+                        entries.stream()
+                                .filter(entry -> entry.address().equals(server))
+                                .map(entry -> entry.group("source")))
+                .filter(source -> !source.isEmpty())
+                .map(source -> new ServerSource(server, source));
+    }
+
     /** Returns the group {@code interface} or {@code address} of a list's source setting. */
     private Map<String, String> source(WantedList wanted) {
         String spelled =
                 wanted.list().section() == null
                         ? scheme
                         : known.schemeAsPrinted(wanted.list().section());
+        String server = serverSource(wanted).map(ServerSource::server).orElse("");
         return query
-                .all(wanted.list().source(), Map.of("scheme", spelled, "vrf", vrfOf(wanted)))
+                .all(
+                        wanted.list().source(),
+                        Map.of("scheme", spelled, "vrf", vrfOf(wanted), "server", server))
                 .stream()
                 .findFirst()
                 .orElse(Map.of());

@@ -122,6 +122,10 @@ final class TemplateCheck {
             throw wrong(where + ": by-place", "has an empty list");
         }
         checkChains(where + ": source", list.source(), null);
+        checkChains(where + ": related", list.related(), "vrf");
+        if (list.sourceLine() != null) {
+            checkHost(where + ": source-line", list.sourceLine(), "source");
+        }
         checkSection(where, list.section());
         Optional<TemplateFile.SectionVrf> vrf = file.sectionVrf(list);
         if (vrf.isPresent()) {
@@ -145,16 +149,20 @@ final class TemplateCheck {
             throw wrong(where + ": line", "has names, and there is no definition for them");
         }
         if (form.host() != null) {
-            need(where + ": host: line", form.host().line());
-            need(where + ": host: add", form.host().add());
-            need(where + ": host: remove", form.host().remove());
-            needGroup(where + ": host: line", form.host().line(), "address");
-            checkPattern(where + ": host: line", form.host().line());
+            checkHost(where + ": host", form.host(), "address");
         }
         for (String pattern : orNone(form.with())) {
             checkPattern(where + ": with", pattern);
         }
         checkPattern(where + ": when", form.when());
+    }
+
+    private void checkHost(String where, TemplateFile.Host host, String group) throws IOException {
+        need(where + ": line", host.line());
+        need(where + ": add", host.add());
+        need(where + ": remove", host.remove());
+        needGroup(where + ": line", host.line(), group);
+        checkPattern(where + ": line", host.line());
     }
 
     private void checkQueries() throws IOException {
@@ -168,6 +176,7 @@ final class TemplateCheck {
             checkChains("interfaces: by-address", file.interfaces().byAddress(), "interface");
             checkChains("interfaces: vrf", file.interfaces().vrf(), "vrf");
             checkChains("interfaces: address", file.interfaces().address(), "address");
+            checkChains("interfaces: to-server", file.interfaces().toServer(), "vrf");
         }
         if (file.returns() != null) {
             checkPattern("returns: in", file.returns().in());
@@ -207,7 +216,10 @@ final class TemplateCheck {
 
     private static Set<String> givenTo(String key) {
         if (key.endsWith("source")) {
-            return Set.of("scheme", "vrf");
+            return Set.of("scheme", "vrf", "server");
+        }
+        if (key.endsWith("related") || key.endsWith("to-server")) {
+            return Set.of("address");
         }
         return key.startsWith("used")
                 ? Set.of()
@@ -306,8 +318,12 @@ final class TemplateCheck {
         for (TemplateFile.Servers list : lists) {
             Map<String, String> values =
                     new IntentValues(SAMPLE, file.versions()).with("192.0.2.1", 1);
-            values.putAll(Map.of("vrf", "v", "name", "n"));
+            values.putAll(Map.of("vrf", "v", "name", "n", "source", "s"));
             values.putAll(list.valuesAt(0));
+            if (list.sourceLine() != null) {
+                lines.addAll(Placeholders.fill(list.sourceLine().add(), values));
+                lines.addAll(Placeholders.fill(list.sourceLine().remove(), values));
+            }
             for (TemplateFile.Form form : list.forms()) {
                 lines.addAll(Placeholders.fill(form.add(), values));
                 lines.addAll(Placeholders.fill(form.remove(), values));

@@ -74,11 +74,15 @@ record TemplateFile(
     /** How to find the schemes that logins use. */
     record Used(String when, String example, List<List<Step>> by) {}
 
-    /** How to find an interface by its address, and its VRF and address by its name. */
+    /**
+     * How to find an interface by its address, and its VRF and address by its name; and the VRF in
+     * which any feature reaches a server.
+     */
     record Interfaces(
             @JsonProperty("by-address") List<List<Step>> byAddress,
             List<List<Step>> vrf,
             List<List<Step>> address,
+            @JsonProperty("to-server") List<List<Step>> toServer,
             String global) {}
 
     /** The group of all global servers, which has no section. */
@@ -134,7 +138,9 @@ record TemplateFile(
             Host host,
             List<Form> also,
             String other,
+            List<List<Step>> related,
             List<List<Step>> source,
+            @JsonProperty("source-line") Host sourceLine,
             @JsonProperty("by-place") Map<String, List<String>> byPlace) {
 
         /** Returns its spellings, the main one first. */

@@ -70,7 +70,14 @@ final class TemplatePlan {
             String vrf = routing.vrfOf(wanted);
             setSectionVrf(wanted, vrf);
             ServerListPlan plan =
-                    new ServerListPlan(wanted, vrf, values, known, definitions, changes);
+                    new ServerListPlan(
+                            wanted,
+                            vrf,
+                            routing.entrySource(wanted),
+                            values,
+                            known,
+                            definitions,
+                            changes);
             boolean builtIn = wanted.list().subject().isOfLogins() && file.isBuiltIn(scheme);
             if (builtIn) {
                 plan.foreignFirst().map(this::orderFixed).ifPresent(obstacles::add);

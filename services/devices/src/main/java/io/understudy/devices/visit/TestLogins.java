@@ -32,6 +32,16 @@ final class TestLogins {
     private boolean isTested;
     private boolean isAnswered;
 
+    private enum Result {
+        PASSED,
+        /** Neither answered nor logged. */
+        NOT_ARRIVED,
+        /** Logged, but the device accepted no answer. */
+        ANSWER_LOST,
+        /** Answered, but not logged by that server. */
+        NOT_LOGGED
+    }
+
     TestLogins(
             String device,
             List<String> servers,
@@ -101,29 +111,59 @@ final class TestLogins {
         return all.thenCompose(
                 done ->
                         isTested && !isAnswered
-                                ? CompletableFuture.failedFuture(unanswered(servers.get(0)))
+                                ? CompletableFuture.failedFuture(
+                                        failure(Result.NOT_ARRIVED, servers.get(0)))
                                 : CompletableFuture.completedFuture(null));
     }
 
+    /**
+     * A server that ignored the request may not have loaded the new client yet, so it gets another.
+     */
     private CompletableFuture<Void> demandAnswer(String server) {
+        return test(server)
+                .thenCompose(
+                        result ->
+                                result == Result.NOT_ARRIVED && !down.contains(server)
+                                        ? pause(limits.testLogin().toMillis() / 5)
+                                                .thenCompose(waited -> test(server))
+                                        : CompletableFuture.completedFuture(result))
+                .thenCompose(
+                        result ->
+                                result == Result.PASSED || down.contains(server)
+                                        ? CompletableFuture.completedFuture(null)
+                                        : CompletableFuture.failedFuture(failure(result, server)));
+    }
+
+    private CompletableFuture<Result> test(String server) {
         String user = madeUpName();
-        long until = System.nanoTime() + limits.testLogin().toNanos();
         return visit.askForLogin(user, madeUpWords.get(), server)
                 .thenCompose(
                         answer -> {
                             isTested |= answer != LoginAnswer.NO_COMMAND;
                             return switch (answer) {
-                                case NO_COMMAND -> CompletableFuture.completedFuture(true);
-                                case UNANSWERED -> CompletableFuture.completedFuture(false);
-                                case ANSWERED -> awaitSeen(user, List.of(server), until);
-                                case ANSWERED_BY_ONE -> awaitSeen(user, servers, until);
+                                case NO_COMMAND -> CompletableFuture.completedFuture(Result.PASSED);
+                                case UNANSWERED ->
+                                        isSeen(user, List.of(server))
+                                                .thenApply(
+                                                        seen ->
+                                                                seen
+                                                                        ? Result.ANSWER_LOST
+                                                                        : Result.NOT_ARRIVED);
+                                case ANSWERED -> confirm(user, List.of(server));
+                                case ANSWERED_BY_ONE -> confirm(user, servers);
                             };
-                        })
-                .thenCompose(
-                        good ->
-                                good || down.contains(server)
-                                        ? CompletableFuture.completedFuture(null)
-                                        : CompletableFuture.failedFuture(unanswered(server)));
+                        });
+    }
+
+    private CompletableFuture<Result> confirm(String user, List<String> where) {
+        return awaitSeen(user, where, System.nanoTime() + limits.testLogin().toNanos())
+                .thenApply(seen -> seen ? Result.PASSED : Result.NOT_LOGGED);
+    }
+
+    private CompletableFuture<Void> pause(long millis) {
+        return CompletableFuture.runAsync(
+                () -> {},
+                CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, blocking));
     }
 
     private CompletableFuture<Boolean> awaitSeen(String user, List<String> where, long until) {
@@ -134,25 +174,27 @@ final class TestLogins {
                             if (seen || System.nanoTime() > until) {
                                 return CompletableFuture.completedFuture(seen);
                             }
-                            return CompletableFuture.runAsync(
-                                            () -> {},
-                                            CompletableFuture.delayedExecutor(
-                                                    MILLIS_BETWEEN_LOOKS,
-                                                    TimeUnit.MILLISECONDS,
-                                                    blocking))
+                            return pause(MILLIS_BETWEEN_LOOKS)
                                     .thenCompose(waited -> awaitSeen(user, where, until));
                         });
     }
 
-    private DeviceTroubleException unanswered(String server) {
+    private DeviceTroubleException failure(Result result, String server) {
+        String words =
+                switch (result) {
+                    case ANSWER_LOST ->
+                            "The test login of %s arrived at %s, but the device accepted no answer."
+                                    + " Check the shared secret and the route back to the device.";
+                    case NOT_LOGGED ->
+                            "The test login of %s was answered, but did not arrive in the authentication log of %s."
+                                    + " Check that no other RADIUS server answers for that address.";
+                    case NOT_ARRIVED, PASSED ->
+                            "The test login of %s did not arrive at %s. Check that the server runs, that it knows"
+                                    + " the device's address and secret, and that nothing between them drops RADIUS.";
+                };
         return DeviceTroubleException.of(
-                Cause.NO_TEST_LOGIN,
-                "no login of "
-                        + device
-                        + " was answered by "
-                        + server
-                        + ": check that the server runs, that it knows the device's address and"
-                        + " secret, and that nothing between them drops RADIUS",
+                result == Result.ANSWER_LOST ? Cause.NO_TEST_ANSWER : Cause.NO_TEST_LOGIN,
+                words.formatted(device, server),
                 "server",
                 server);
     }

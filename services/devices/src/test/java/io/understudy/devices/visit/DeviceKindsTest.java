@@ -25,6 +25,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -201,6 +203,98 @@ class DeviceKindsTest {
             assertFalse(one.device.running.text().contains("stale"));
             assertEnd(End.DONE, one.undo(push));
             assertEquals(one.original, one.running());
+        }
+    }
+
+    /** Gives the existing server a source, which is the address 10.9.9.9. */
+    private static String withSource(String text, String source) {
+        if (source.startsWith("source-address")) {
+            return text + "set access radius-server " + ALPHA + " " + source + "\n";
+        }
+        return text.replaceAll("(?m)^( radius.server a\\w+ .* vpn-instance oam)", "$1 " + source)
+                + "interface LoopBack0\n ip binding vpn-instance oam\n ip address 10.9.9.9 255.255.255.255\n";
+    }
+
+    /**
+     * @param owner the server that has the source
+     * @param other a server of ours that the device has without one
+     */
+    private static void assertSourceIsWritten(
+            String kind, String source, String owner, String other) throws Exception {
+        UnaryOperator<String> edit =
+                text -> {
+                    StringBuilder edited = new StringBuilder();
+                    for (String line : withSource(text, source).lines().toList()) {
+                        boolean server = line.contains(ALPHA) && line.contains("radius");
+                        edited.append(server ? line.replace(ALPHA, owner) : line).append('\n');
+                        if (server && !other.isEmpty() && !line.contains("source-address")) {
+                            edited.append(line.replace(ALPHA, other).replace(" " + source, ""));
+                            edited.append(kind.equals("vrp-8-ce") ? " secondary\n" : "\n");
+                        }
+                    }
+                    return edited.toString();
+                };
+        try (KindFixture one = new KindFixture(visits, kind, edit)) {
+            assertTrue(one.compare(BOTH).warnings().toString().contains("10.9.9.9"));
+
+            PushOutcome push = one.push();
+
+            assertEnd(End.DONE, push);
+            assertEquals(ALPHA, one.device.servers().get(0));
+            for (String server : List.of(ALPHA, BETA)) {
+                assertEquals(
+                        kind.equals("junos") ? 1 : 2,
+                        one.running().stream()
+                                .filter(line -> line.contains(server) && line.contains(source))
+                                .count(),
+                        one.device.running::text);
+            }
+            assertTrue(one.compare(BOTH).isAsWanted());
+            assertEnd(End.DONE, one.undo(push));
+            assertEquals(one.original, one.running());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "junos, source-address 10.9.9.9",
+        "vrp-5, source LoopBack 0",
+        "vrp-8-ce, source LoopBack0",
+        "vrp-8-ne, source ip-address 10.9.9.9"
+    })
+    void aSourcePerServerIsWrittenOnOurNewAndExistingEntries(String kind, String source)
+            throws Exception {
+        assertSourceIsWritten(kind, source, FORMER, "");
+        assertSourceIsWritten(kind, source, FORMER, ALPHA);
+        assertSourceIsWritten(kind, source, BETA, ALPHA);
+    }
+
+    @Test
+    void aServerThatLearnsOfTheClientLateIsAskedAgain() throws Exception {
+        try (KindFixture one = new KindFixture(visits, "nx-os")) {
+            AtomicInteger requests = new AtomicInteger();
+            one.device.drops = server -> server.equals(BETA) && requests.incrementAndGet() == 1;
+
+            assertEnd(End.DONE, one.push());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, NO_TEST_ANSWER, arrived at", "false, NO_TEST_LOGIN, did not arrive at"})
+    void anUnansweredTestLoginSaysWhetherItArrived(boolean arrives, Cause cause, String words)
+            throws Exception {
+        try (KindFixture one = new KindFixture(visits, "nx-os")) {
+            one.device.drops = BETA::equals;
+
+            PushOutcome push =
+                    one.push(
+                            BOTH,
+                            new KeptWatch((user, name, server) -> arrives || server.equals(ALPHA)));
+
+            assertFailed(End.TAKEN_BACK, cause, push);
+            assertTrue(
+                    push.trouble().orElseThrow().words().contains(words + " " + BETA),
+                    push::toString);
         }
     }
 

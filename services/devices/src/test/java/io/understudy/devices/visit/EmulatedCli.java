@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -188,6 +189,9 @@ abstract class EmulatedCli extends EmulatedShell {
 
     /** Hears of test logins: user, server. */
     volatile BiConsumer<String, String> radius = (user, server) -> {};
+
+    /** Whether a test login to a server gets no answer. */
+    volatile Predicate<String> drops = server -> false;
 
     volatile Fault fault = Fault.NONE;
 

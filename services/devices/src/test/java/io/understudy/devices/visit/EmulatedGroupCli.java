@@ -90,7 +90,7 @@ final class EmulatedGroupCli extends EmulatedCli {
     private String test(Session session, Matcher command) {
         String server = command.group(1);
         List<String> key = find("", "radius-server host " + server + " key 7 (\\S+)");
-        if (key.isEmpty() || !"management".equals(command.group(2))) {
+        if (key.isEmpty() || !"management".equals(command.group(2)) || drops.test(server)) {
             return "error authenticating to server, status=7";
         }
         radius.accept(command.group(3), server);

@@ -44,8 +44,10 @@ final class EmulatedJunos extends EmulatedCli {
 
     private void statements() {
         String leaf =
-                "(set " + SERVER + " (?:port|accounting-port|timeout|retry|routing-instance))";
-        on(CONFIG, leaf + " \\w+", (s, m) -> s.put(m.group(1), m.group()));
+                "(set "
+                        + SERVER
+                        + " (?:port|accounting-port|timeout|retry|routing-instance|source-address))";
+        on(CONFIG, leaf + " [\\w.]+", (s, m) -> s.put(m.group(1), m.group()));
         on(
                 CONFIG,
                 "(set " + SERVER + " secret) \"([^\"]+)\"",
@@ -61,7 +63,7 @@ final class EmulatedJunos extends EmulatedCli {
                 (s, m) -> s.put(unquoted(m.group(1)), unquoted(m.group())));
         on(
                 CONFIG,
-                "delete (%s|%s|%s(?: targets \\S+| version| routing-instance)?)"
+                "delete (%s(?: source-address)?|%s|%s(?: targets \\S+| version| routing-instance)?)"
                         .formatted(SERVER, MEMBER, TRAP_GROUP),
                 (s, m) -> s.remove("set " + unquoted(m.group(1))));
     }

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 final class EmulatedVrp extends EmulatedCli {
 
     private static final String VPN = "( vpn-instance \\S+)?";
+    private static final String SOURCE = "(?: source (?:LoopBack ?\\d|ip-address [\\d.]+))?";
     private static final String ROLE = "(authentication|accounting) ";
 
     private final boolean twoStage;
@@ -158,7 +159,10 @@ final class EmulatedVrp extends EmulatedCli {
     private String templates(String version) {
         version(version);
         String server = "(radius-server " + ROLE + ADDRESS + " \\d+" + VPN + ")";
-        on(GROUP, server + " weight (?:100|\\d\\d?)", (s, m) -> s.put(m.group(1), m.group()));
+        on(
+                GROUP,
+                server + SOURCE + " weight (?:100|\\d\\d?)",
+                (s, m) -> s.put(m.group(1), m.group()));
         on(GROUP, "undo " + server, (s, m) -> s.remove(m.group(1)));
         on(
                 GROUP,
@@ -187,9 +191,12 @@ final class EmulatedVrp extends EmulatedCli {
 
     private String routerGroups() {
         version("8.210 (NetEngine 8000 V800R021C00SPC100)");
-        String server = "(radius-server " + ROLE + ADDRESS + VPN + " \\d+)";
-        on(GROUP, server + "( weight 0)?", (s, m) -> s.put(m.group(1), m.group(1) + " weight 0"));
-        on(GROUP, "undo " + server, (s, m) -> s.remove(m.group(1)));
+        String server = "(radius-server " + ROLE + ADDRESS + VPN + ")";
+        on(
+                GROUP,
+                server + "(" + SOURCE + " \\d+)( weight 0)?",
+                (s, m) -> s.put(m.group(1), m.group(1) + m.group(5) + " weight 0"));
+        on(GROUP, "undo " + server + " \\d+", (s, m) -> s.remove(m.group(1)));
         on(
                 GROUP,
                 "(radius-server shared-key-cipher) (\\S+)",
@@ -201,7 +208,10 @@ final class EmulatedVrp extends EmulatedCli {
     private String cloudEngineGroups() {
         version("8.180 (CE6855HI V200R005C10SPC800)");
         String server = "(radius server " + ROLE + ADDRESS + " \\d+" + VPN + ")";
-        on(GROUP, server + " shared-key-cipher (\\S+)( secondary)?", EmulatedVrp::putServer);
+        on(
+                GROUP,
+                server + SOURCE + " shared-key-cipher (\\S+)( secondary)?",
+                EmulatedVrp::putServer);
         on(GROUP, "undo " + server + " secondary", (s, m) -> remove(s, m.group(1), true));
         on(GROUP, "undo (radius server \\w+)", (s, m) -> remove(s, m.group(1), false));
         return "radius server group";
@@ -216,7 +226,7 @@ final class EmulatedVrp extends EmulatedCli {
                                         && isSecondary(line) != secondary)) {
             return "Error: The server already exists.";
         }
-        String line = server.group(1) + " shared-key-cipher " + cipher(server.group(5));
+        String line = server.group().substring(0, server.start(5)) + cipher(server.group(5));
         if (secondary) {
             return session.put(server.group(1), line + " secondary");
         }
