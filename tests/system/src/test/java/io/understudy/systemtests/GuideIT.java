@@ -122,6 +122,7 @@ class GuideIT {
                             return null;
                         });
         hosts.type(Layout.ALPHA, "understudy db resync nms --wait 60s");
+        assertTrue(hosts.type(Layout.ALPHA, "understudy db set-aside nms").contains(".aside-"));
     }
 
     private static void write(String password, String encryption, String statement)
