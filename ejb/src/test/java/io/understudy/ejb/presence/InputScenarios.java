@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
+import io.understudy.presence.bench.ScramClient;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -131,6 +132,37 @@ interface InputScenarios {
 
             client.send(TEXT, "<abort xmlns='urn:ietf:params:xml:ns:xmpp-sasl'/>");
             assertTrue(client.next().contains("<aborted"));
+        }
+    }
+
+    /** The messages exceed the shaper's burst, so reading is paused and resumed. */
+    @Test
+    default void aWebSocketSessionLogsInAndIsServedWhileItIsThrottled() throws Exception {
+        String sasl = " xmlns='urn:ietf:params:xml:ns:xmpp-sasl'";
+        String iq = "<iq xmlns='jabber:client' id='q' type='%s'>%s</iq>";
+        ScramClient scram = new ScramClient("", "ann", ChatSite.PASSWORD);
+        try (WebSocketFrames client = new WebSocketFrames(pair().bench)) {
+            client.send(TEXT, open(200));
+            client.next();
+            client.next();
+            client.send(
+                    TEXT, "<auth" + sasl + " mechanism='SCRAM-SHA-1'>" + scram.first() + "</auth>");
+            client.send(TEXT, "<response" + sasl + ">" + scram.last(client.next()) + "</response>");
+            assertTrue(client.next().startsWith("<success"));
+            client.send(TEXT, open(200));
+            client.next();
+            client.next();
+            client.send(
+                    TEXT, iq.formatted("set", "<bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'/>"));
+            assertTrue(client.next().contains("<jid>ann@"));
+
+            for (int i = 0; i < 3; i++) {
+                client.send(
+                        TEXT,
+                        iq.formatted(
+                                "get", "<ping xmlns='urn:xmpp:ping'" + " ".repeat(200_000) + "/>"));
+                assertTrue(client.next().contains("type='result'"));
+            }
         }
     }
 
