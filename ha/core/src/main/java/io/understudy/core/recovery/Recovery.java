@@ -98,7 +98,7 @@ public final class Recovery {
     public boolean awaitsRecordOfFailover(Situation situation) {
         return situation.phase == Phase.DEACTIVATING
                 && situation.stage == Stage.RECORD
-                && situation.degraded.isPresent()
+                && (situation.degraded.isPresent() || Situation.criticalFailed(situation.services))
                 && situation.move.filter(move -> move.to().equals(settings.peer())).isPresent()
                 && situation.heardByMain()
                 && situation.peer.filter(Event.PeerReport::able).isPresent()
