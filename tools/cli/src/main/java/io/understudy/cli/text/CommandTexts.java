@@ -22,7 +22,6 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-database",
                     "io.understudy.cli.text.messages-files",
                     "io.understudy.cli.text.messages-presence",
-                    "io.understudy.cli.text.messages-radius",
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-hosts",
                     "io.understudy.cli.text.messages-databases");
