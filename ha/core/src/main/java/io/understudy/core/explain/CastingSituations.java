@@ -1,6 +1,5 @@
 package io.understudy.core.explain;
 
-import io.understudy.core.text.Heard;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.view.CastingView;
 import io.understudy.core.view.ClusterView;
@@ -39,12 +38,7 @@ final class CastingSituations {
 
     /** A move cannot be recorded, and it has not gone on without the record. */
     static boolean diskBlocksMove(Observed o) {
-        return o.phase("DEACTIVATING")
-                && holds(o, c -> isOfDisk(c.problem() != null ? c.problem() : c.peerProblem()));
-    }
-
-    private static boolean isOfDisk(String problem) {
-        return problem != null && Heard.in(problem).key().equals("heard.casting-disk");
+        return o.phase("DEACTIVATING") && holds(o, CastingView::diskFails);
     }
 
     static String whileMoveBlocked(Observed o) {
@@ -53,14 +47,13 @@ final class CastingSituations {
 
     /** A failed volume has its own row, which names the directory. */
     static boolean cannotRejoin(Observed o) {
-        return !o.otherSays("VOLUME_FAILED")
-                && holds(
-                        o,
-                        c ->
-                                !c.together()
-                                        && o.heard(c.peer())
-                                        && Math.min(c.sinceMillis(), contactMillis(o))
-                                                >= SETTLING_MILLIS);
+        return !o.otherSays("VOLUME_FAILED") && holds(o, c -> c.diskFails() || staysApart(o, c));
+    }
+
+    private static boolean staysApart(Observed o, CastingView casting) {
+        return !casting.together()
+                && o.heard(casting.peer())
+                && Math.min(casting.sinceMillis(), contactMillis(o)) >= SETTLING_MILLIS;
     }
 
     static boolean arbiterLost(Observed o) {

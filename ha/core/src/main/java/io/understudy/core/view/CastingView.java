@@ -1,6 +1,7 @@
 package io.understudy.core.view;
 
 import io.understudy.core.text.Heard;
+import java.util.stream.Stream;
 
 /**
  * The casting vote of a pair without a witness, as one node sees it.
@@ -54,8 +55,17 @@ public record CastingView(
     /** Returns whether the pair depends on an arbiter that does not work. */
     public boolean arbiterLost() {
         return together()
-                && (blocks(problem) || blocks(peerProblem))
+                && Stream.of(problem, peerProblem).anyMatch(one -> blocks(one) && !isOfDisk(one))
                 && !"OPERATOR".equals(arbiter);
+    }
+
+    /** Returns whether a node cannot save its part of the vote; this node's problem comes first. */
+    public boolean diskFails() {
+        return isOfDisk(problem != null ? problem : peerProblem);
+    }
+
+    private static boolean isOfDisk(String problem) {
+        return problem != null && Heard.in(problem).key().equals("heard.casting-disk");
     }
 
     /** Returns whether {@code node} has a quorum without an operator if the other host is lost. */

@@ -125,6 +125,16 @@ class TwoServersTest {
     }
 
     @Test
+    void aFullDiskIsNotBlamedOnTheArbiter() {
+        String problem = Phrase.of("heard.casting-disk", "beta", "/data", "full").toString();
+
+        Headline headline = serving(together("GATEWAY", problem, "GATEWAY")).headline();
+
+        assertEquals("not-rejoined", headline.situation());
+        assertTrue(headline.why().text().contains("/data: full"), headline.why()::text);
+    }
+
+    @Test
     void aReportThatIsNoLongerRenewedIsNeverHealthy() {
         Headline headline =
                 Seen.serving("alpha")

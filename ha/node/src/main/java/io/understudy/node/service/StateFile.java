@@ -19,6 +19,7 @@ public final class StateFile {
 
     private final Path file;
     private String written = "";
+    private boolean failing;
 
     StateFile(Path file) {
         this.file = file;
@@ -44,12 +45,14 @@ public final class StateFile {
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
             written = text;
+            failing = false;
         } catch (IOException e) {
             LOG.log(
-                    System.Logger.Level.WARNING,
+                    failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
                     "services cannot learn the active node: {0} cannot be written ({1})",
                     file,
                     e.getMessage());
+            failing = true;
         }
     }
 }
