@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -36,6 +37,8 @@ import java.util.function.Function;
  * begins the effects in their order. All methods may be called from any thread.
  */
 public final class InstanceLoop implements AutoCloseable {
+
+    private static final Duration FAILED_READS_APART = Duration.ofMillis(25);
 
     private final InstanceName instance;
     private final Recoveries.Surroundings around;
@@ -254,7 +257,7 @@ public final class InstanceLoop implements AutoCloseable {
     private void beginLater(Effect effect) {
         Ledger ledger = around.peering().ledger();
         if (effect instanceof Effect.ReadLedger) {
-            answer(ledger.read(instance), Event.LedgerRead::new);
+            answer(paced(ledger.read(instance)), Event.LedgerRead::new);
         } else if (effect instanceof Effect.ClaimLedger c) {
             answer(
                     ledger.claim(instance, c.epoch()).thenCompose(this::beforeFirstEntry),
@@ -284,6 +287,21 @@ public final class InstanceLoop implements AutoCloseable {
                     return claim;
                 },
                 around.workers());
+    }
+
+    /** A standby repeats a failed read at once, and without a majority each one fails at once. */
+    private <T> CompletionStage<T> paced(CompletionStage<T> read) {
+        Moment earliest = now().plus(FAILED_READS_APART);
+        return read.exceptionallyCompose(
+                error -> {
+                    CompletableFuture<T> later = new CompletableFuture<>();
+                    around.timer()
+                            .schedule(
+                                    () -> later.completeExceptionally(error),
+                                    earliest.since(now()).toNanos(),
+                                    TimeUnit.NANOSECONDS);
+                    return later;
+                });
     }
 
     private <T> void answer(CompletionStage<T> asked, Function<T, Event> known) {
