@@ -162,7 +162,10 @@ class QuorumLedgerTest extends LedgerContract {
     }
 
     @Test
-    void hundredsOfInstancesTravelTogether() {
+    void hundredsOfInstancesTravelTogether() throws IOException {
+        // This counts messages; how long 600 fsyncs take depends on the machine.
+        limit = Duration.ofSeconds(30);
+        switchVoter(0, true);
         int count = 200;
         long before = members.get(1).server.counters().answered();
         long begin = System.nanoTime();

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -36,7 +37,11 @@ record SynchronousCommits(
     }
 
     private static ReplicationMode mode(Connection connection) throws SQLException {
-        return mode(Queries.text(connection, "SHOW synchronous_standby_names").orElse(""));
+        return mode(standbyNames(connection));
+    }
+
+    private static String standbyNames(Connection connection) throws SQLException {
+        return Queries.text(connection, "SHOW synchronous_standby_names").orElse("");
     }
 
     /**
@@ -46,14 +51,18 @@ record SynchronousCommits(
      */
     void partnerChanged()
             throws DatabaseException, SQLException, IOException, InterruptedException {
-        if (own.run(ANSWER, SynchronousCommits::mode) == ReplicationMode.ASYNCHRONOUS) {
-            settings.writePrimary(ReplicationMode.ASYNCHRONOUS);
-        } else {
-            // The same node may have another address.
-            settings.writeClients();
-        }
-        server.reload();
+        String awaited = own.run(ANSWER, SynchronousCommits::standbyNames);
         Optional<Member> partner = place.peer();
+        if (mode(awaited) == ReplicationMode.ASYNCHRONOUS) {
+            settings.writePrimary(ReplicationMode.ASYNCHRONOUS);
+            server.reload();
+        } else if (partner.map(DatabasePlace::standbyName)
+                .filter(List.of(awaited.split("[\\s,()\"]+"))::contains)
+                .isPresent()) {
+            // The same node has another address.
+            settings.writeClients();
+            server.reload();
+        }
         if (partner.isPresent()) {
             Slot.keep(own, partner.get(), ANSWER);
         }
