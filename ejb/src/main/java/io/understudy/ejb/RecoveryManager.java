@@ -1,6 +1,5 @@
 package io.understudy.ejb;
 
-import io.understudy.host.log.QueuedHandler;
 import io.understudy.access.AccessRuntime;
 import io.understudy.access.api.AccessServices;
 import io.understudy.cluster.log.LogSanitizer;
@@ -8,6 +7,7 @@ import io.understudy.ejb.grid.ClusterJobs;
 import io.understudy.ejb.grid.DataGrid;
 import io.understudy.ejb.grid.GridStatus;
 import io.understudy.ejb.grid.WaitingJobLock;
+import io.understudy.host.log.QueuedHandler;
 import io.understudy.node.NodeRuntime;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.Node;

@@ -1,13 +1,11 @@
 package io.understudy.batch.cluster;
 
-import io.understudy.core.text.ShellWord;
-import io.understudy.core.text.Phrase;
-import java.util.UUID;
-import java.util.Objects;
 import io.understudy.batch.set.Destination;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.EntryWriter;
 import io.understudy.cluster.register.DurableFile;
+import io.understudy.core.text.Phrase;
+import io.understudy.core.text.ShellWord;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.node.access.NodeAccess;
 import java.io.BufferedOutputStream;
@@ -30,7 +28,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package io.understudy.batch.cluster;
 
-import io.understudy.core.text.UncopiedTables;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.backup.EntryReader;
@@ -16,6 +15,7 @@ import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.database.CopyKeeper;
 import io.understudy.node.database.DatabaseException;

@@ -1,6 +1,5 @@
 package io.understudy.batch.cluster;
 
-import java.util.Optional;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.text.Phrase;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The replicated schedule and the latest results, with the rules that follow from them.

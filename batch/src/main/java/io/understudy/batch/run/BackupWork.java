@@ -1,11 +1,10 @@
 package io.understudy.batch.run;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.batch.cluster.Generation;
-import io.understudy.batch.set.Destination;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.Dump;
 import io.understudy.batch.run.RunFailure.Refused;
+import io.understudy.batch.set.Destination;
 import io.understudy.batch.set.Manifest;
 import io.understudy.batch.set.SetException;
 import io.understudy.batch.set.SetFolder;
@@ -15,6 +14,7 @@ import io.understudy.batch.set.SetWriter;
 import io.understudy.core.copy.HostFacts;
 import io.understudy.core.copy.Retention;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.ShellWord;
 import io.understudy.node.access.NodeAccess;
 import java.io.IOException;
 import java.time.Instant;

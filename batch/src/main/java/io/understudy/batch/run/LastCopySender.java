@@ -1,6 +1,5 @@
 package io.understudy.batch.run;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.batch.control.CopyRequest;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.core.config.database.ColdDatabase;
@@ -9,6 +8,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.text.Heard;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.ShellWord;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.view.CopiesView;
 import io.understudy.core.view.CopyRunView;

@@ -1,10 +1,10 @@
 package io.understudy.batch.set;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,5 @@
 package io.understudy.batch.cluster;
 
-import io.understudy.cluster.backup.BackupManifest;
-import io.understudy.cluster.peer.Secret;
-import io.understudy.batch.testing.TestShare;
-import java.util.Set;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.batch.testing.LoopbackNode;
+import io.understudy.batch.testing.TestShare;
 import io.understudy.cluster.backup.ArchiveReader;
+import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.backup.Passphrase;
 import io.understudy.cluster.document.YamlDocument;
+import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

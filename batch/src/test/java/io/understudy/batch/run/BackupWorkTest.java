@@ -1,28 +1,28 @@
 package io.understudy.batch.run;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import org.junit.jupiter.api.function.Executable;
-import io.understudy.batch.testing.TestShare;
-import io.understudy.batch.set.Destination;
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.batch.control.CopyRequest;
 import io.understudy.batch.engine.EngineException;
+import io.understudy.batch.set.Destination;
 import io.understudy.batch.set.SetBlocks;
 import io.understudy.batch.set.SetException;
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.batch.set.SetId;
 import io.understudy.batch.testing.LoopbackNode;
+import io.understudy.batch.testing.TestShare;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupWorkTest {

@@ -1,9 +1,8 @@
 package io.understudy.batch.run;
 
-import io.understudy.batch.cluster.Generation;
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.batch.cluster.Generation;
 import io.understudy.batch.run.LiveRecord.Live;
 import io.understudy.batch.set.Manifest;
 import io.understudy.batch.set.SetFolder;
@@ -15,6 +14,7 @@ import io.understudy.batch.testing.LoopbackNode;
 import io.understudy.core.view.CopySetView;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,10 @@
 package io.understudy.batch.testing;
 
-import io.understudy.cluster.register.Suffrage;
-import java.time.Duration;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
+import io.understudy.cluster.register.Suffrage;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
@@ -28,6 +27,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.understudy.ejb.imports;
 
-import io.understudy.part.sheet.DateOrders;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import io.understudy.part.sheet.ColumnChoice;
+import io.understudy.part.sheet.DateOrders;
 import io.understudy.part.sheet.Headings;
 import io.understudy.part.sheet.SheetException;
 import io.understudy.part.sheet.SheetLayout;

@@ -1,19 +1,17 @@
 package io.understudy.node;
 
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Executors;
-import io.understudy.host.thread.Pools;
-import io.understudy.node.instance.HostHealth;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.process.Spawner;
+import io.understudy.host.thread.Pools;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
 import io.understudy.node.files.FileReplication;
 import io.understudy.node.history.Happenings;
+import io.understudy.node.instance.HostHealth;
 import io.understudy.node.instance.Instances;
 import io.understudy.node.service.AdoptionChecks;
 import io.understudy.node.service.HostChecks;
@@ -26,6 +24,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 
 /** The guard connection, and the processes, volumes and addresses of the instances on this host. */
 record HostSubsystem(

@@ -1,9 +1,9 @@
 package io.understudy.cli;
 
-import io.understudy.host.log.QueuedHandler;
 import io.understudy.cli.hostname.OwnName;
 import io.understudy.cluster.log.LogSanitizer;
 import io.understudy.core.service.ServiceEnd;
+import io.understudy.host.log.QueuedHandler;
 import io.understudy.part.health.HealthEndpoint;
 import io.understudy.part.health.MonitoredService;
 import java.io.Closeable;

@@ -1,6 +1,5 @@
 package io.understudy.cli;
 
-import io.understudy.host.process.JavaRuntime;
 import io.understudy.cli.aaa.AaaCommands;
 import io.understudy.cli.act.ActionCommand;
 import io.understudy.cli.act.AdmitCommand;
@@ -64,6 +63,7 @@ import io.understudy.cli.support.SupportCommand;
 import io.understudy.cli.text.CommandTexts;
 import io.understudy.cli.witness.WitnessCommands;
 import io.understudy.core.view.SavedInfos;
+import io.understudy.host.process.JavaRuntime;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;

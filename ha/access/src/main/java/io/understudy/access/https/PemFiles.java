@@ -1,7 +1,7 @@
 package io.understudy.access.https;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.core.config.parse.SavedText;
+import io.understudy.core.text.ShellWord;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.X509Certificates;
 import java.io.IOException;

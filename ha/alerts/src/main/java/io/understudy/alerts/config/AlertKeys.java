@@ -1,6 +1,5 @@
 package io.understudy.alerts.config;
 
-import io.understudy.core.config.parse.Scalars;
 import io.understudy.alerts.config.AlertDestination.Channel;
 import io.understudy.alerts.config.AlertDestination.MailEnvelope;
 import io.understudy.alerts.config.AlertDestination.MailSecurity;
@@ -13,6 +12,7 @@ import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.WebhookUrl;
 import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.config.parse.Keys;
+import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.core.text.Phrase;

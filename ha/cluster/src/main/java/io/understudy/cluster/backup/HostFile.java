@@ -1,17 +1,17 @@
 package io.understudy.cluster.backup;
 
-import java.nio.file.attribute.UserPrincipalLookupService;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.Set;
 import io.understudy.cluster.register.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Set;
 
 /**
  * A small file of one host, such as a key or the settings of a service.

@@ -1,7 +1,5 @@
 package io.understudy.cluster.member;
 
-import java.io.UncheckedIOException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.events.EventLog;
 import io.understudy.cluster.heartbeat.Heartbeat;
@@ -24,12 +22,14 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 

@@ -1,16 +1,16 @@
 package io.understudy.cluster.peer;
 
-import java.util.HashMap;
-import java.util.function.Predicate;
-import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.cluster.peer.Introduction.Refused;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.node.NodeName;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Refuses members that contradict this one's node file, and tells of each once in a while. */

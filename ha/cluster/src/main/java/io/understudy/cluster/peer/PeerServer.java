@@ -1,6 +1,5 @@
 package io.understudy.cluster.peer;
 
-import java.util.function.Predicate;
 import io.understudy.cluster.peer.Reception.Guest;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.cluster.trouble.Trouble;
@@ -22,6 +21,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**

@@ -1,7 +1,6 @@
 package io.understudy.cluster.casting;
 
 import io.understudy.cluster.document.SavedFile;
-import java.nio.file.Files;
 import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.testing.TestNodes;
@@ -15,6 +14,7 @@ import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.understudy.core.recovery;
 
-import io.understudy.core.service.ServiceCondition;
-import java.util.Map;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.peer.Contact;
+import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.understudy.core.recovery;
 
-import java.util.Set;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A planned move. It first waits for the standby's backlog ({@link CatchUp}). With cold databases

@@ -1,20 +1,20 @@
 package io.understudy.core.recovery;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.understudy.core.service.ServiceCondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.ledger.Reason;
+import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** When a database that is to run counts as failed: two looks in a row since the last step. */
 class DatabaseDownTest {

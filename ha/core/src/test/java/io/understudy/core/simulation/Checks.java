@@ -1,7 +1,5 @@
 package io.understudy.core.simulation;
 
-import io.understudy.core.recovery.StepOutcome;
-import io.understudy.core.recovery.EventCode;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.Ledger;
@@ -13,10 +11,12 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
+import io.understudy.core.recovery.EventCode;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.recovery.Replication;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.recovery.Step;
+import io.understudy.core.recovery.StepOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package io.understudy.core.simulation;
 
-import java.time.Duration;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.understudy.core.simulation;
 
-import io.understudy.core.recovery.Phase;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.OperatorAction;
+import io.understudy.core.recovery.Phase;
 import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.understudy.core.simulation;
 
-import java.util.Map;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
@@ -19,6 +18,7 @@ import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;

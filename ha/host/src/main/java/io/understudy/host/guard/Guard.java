@@ -1,10 +1,10 @@
 package io.understudy.host.guard;
 
-import io.understudy.host.log.QueuedHandler;
 import io.understudy.core.address.WireReport;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.address.AddressKeeper;
 import io.understudy.host.address.HostAddresses;
+import io.understudy.host.log.QueuedHandler;
 import io.understudy.host.port.HostGate;
 import io.understudy.host.port.LeasedAddresses;
 import io.understudy.host.port.PortGate;

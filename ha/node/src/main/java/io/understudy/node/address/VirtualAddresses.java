@@ -1,7 +1,5 @@
 package io.understudy.node.address;
 
-import io.understudy.core.text.Phrase;
-import java.util.OptionalLong;
 import io.understudy.core.address.Arrival;
 import io.understudy.core.address.Confirmation;
 import io.understudy.core.address.Rivalry;
@@ -13,6 +11,7 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceFacts;
+import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
 import io.understudy.core.view.ClusterView;
 import io.understudy.host.child.GuardLink;
@@ -28,6 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

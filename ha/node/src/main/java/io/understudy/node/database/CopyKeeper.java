@@ -1,10 +1,10 @@
 package io.understudy.node.database;
 
-import java.util.List;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Makes copies of a database that Understudy runs, each of which is whole by itself: for another

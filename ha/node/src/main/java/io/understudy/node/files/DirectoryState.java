@@ -1,11 +1,11 @@
 package io.understudy.node.files;
 
-import io.understudy.core.text.ShellWord;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.ShellWord;
 import io.understudy.host.process.PhrasedException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -1,6 +1,5 @@
 package io.understudy.node.instance;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -21,6 +20,7 @@ import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
+import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.host.process.StopMode;

@@ -1,7 +1,7 @@
 package io.understudy.node.recovery;
 
-import io.understudy.core.recovery.EventCode;
 import io.understudy.core.recovery.Effect;
+import io.understudy.core.recovery.EventCode;
 import io.understudy.core.recovery.Refusal;
 import io.understudy.core.text.Heard;
 import io.understudy.core.text.Phrase;

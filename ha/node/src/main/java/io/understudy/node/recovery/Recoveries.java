@@ -1,9 +1,5 @@
 package io.understudy.node.recovery;
 
-import io.understudy.core.view.ClusterView;
-import io.understudy.core.service.ServiceCondition;
-import java.util.HashMap;
-import java.util.function.Predicate;
 import io.understudy.cluster.casting.CastingService;
 import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
@@ -24,7 +20,9 @@ import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.recovery.Refusal;
 import io.understudy.core.recovery.Settings;
+import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.time.Moment;
+import io.understudy.core.view.ClusterView;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.thread.Coalesced;
 import io.understudy.host.thread.CommonBeat;
@@ -43,6 +41,7 @@ import io.understudy.node.report.ReadReports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +53,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** All instances of this node: their loops, fed with what is observed here and told by peers. */
 public final class Recoveries implements AutoCloseable, HeartbeatListener {

@@ -1,8 +1,7 @@
 package io.understudy.node.address;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;

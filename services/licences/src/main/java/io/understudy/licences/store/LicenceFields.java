@@ -1,7 +1,7 @@
 package io.understudy.licences.store;
 
-import io.understudy.part.sheet.Cells;
 import io.understudy.part.control.ServiceException;
+import io.understudy.part.sheet.Cells;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
 import java.text.Normalizer;

@@ -1,10 +1,5 @@
 package io.understudy.aaa.change;
 
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.stream.Collectors;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
@@ -24,13 +19,18 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Carries out the orders in the database. Each is taken by the server to which its device speaks;

@@ -1,10 +1,10 @@
 package io.understudy.aaa.packet;
 
-import java.util.List;
-import java.util.ArrayList;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -1,9 +1,9 @@
 package io.understudy.aaa.proxy;
 
-import io.understudy.aaa.packet.Dictionary;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.aaa.packet.AddressRange;
+import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.proxy.ProxySettings.Route;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecSettings;

@@ -1,7 +1,5 @@
 package io.understudy.aaa.server;
 
-import io.understudy.aaa.proxy.FederationClients;
-import java.util.List;
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.drop.DropReason;
 import io.understudy.aaa.drop.Drops;
@@ -14,10 +12,12 @@ import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.proxy.FederationClients;
 import io.understudy.aaa.proxy.RealmProxy;
 import io.understudy.aaa.tunnel.Tunnels;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;

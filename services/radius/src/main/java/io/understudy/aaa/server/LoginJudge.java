@@ -1,10 +1,8 @@
 package io.understudy.aaa.server;
 
-import io.understudy.aaa.proxy.FederationClients;
-import io.understudy.aaa.login.ChargeableIdentities;
-import io.understudy.aaa.policy.LoginTerms;
 import io.understudy.aaa.eap.EapRequest;
 import io.understudy.aaa.journal.LoginRecord;
+import io.understudy.aaa.login.ChargeableIdentities;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.LoginVerdict.Outcome;
 import io.understudy.aaa.login.Logins;
@@ -16,10 +14,12 @@ import io.understudy.aaa.place.PlaceAnswer;
 import io.understudy.aaa.place.PlaceWish;
 import io.understudy.aaa.place.SessionPlaces;
 import io.understudy.aaa.policy.Device;
+import io.understudy.aaa.policy.LoginTerms;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.RuleRequest;
 import io.understudy.aaa.policy.SessionLimit;
 import io.understudy.aaa.pool.PoolClient;
+import io.understudy.aaa.proxy.FederationClients;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.understudy.aaa.server;
 
-import io.understudy.aaa.login.ChargeableIdentities;
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.change.OrderKeeper;
 import io.understudy.aaa.control.RadiusControl;
@@ -11,6 +10,7 @@ import io.understudy.aaa.eap.PasswordMethods;
 import io.understudy.aaa.journal.Journal;
 import io.understudy.aaa.journal.JournalMasker;
 import io.understudy.aaa.journal.LoginRecord;
+import io.understudy.aaa.login.ChargeableIdentities;
 import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.Logins;

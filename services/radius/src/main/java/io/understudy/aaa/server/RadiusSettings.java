@@ -1,15 +1,15 @@
 package io.understudy.aaa.server;
 
-import io.understudy.aaa.proxy.FederationClients;
-import io.understudy.aaa.change.SessionAttributes;
 import static io.understudy.part.settings.ListenPorts.Protocol.TCP;
 import static io.understudy.part.settings.ListenPorts.Protocol.UDP;
 
+import io.understudy.aaa.change.SessionAttributes;
 import io.understudy.aaa.directory.DirectoryPlace;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.policy.PolicyOptions;
 import io.understudy.aaa.policy.Realms;
+import io.understudy.aaa.proxy.FederationClients;
 import io.understudy.aaa.proxy.ProxyFile;
 import io.understudy.aaa.proxy.ProxySettings;
 import io.understudy.aaa.radsec.RadSecSettings;

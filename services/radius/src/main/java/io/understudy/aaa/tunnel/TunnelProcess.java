@@ -1,6 +1,5 @@
 package io.understudy.aaa.tunnel;
 
-import java.util.concurrent.Semaphore;
 import io.understudy.aaa.certificate.RepeatedWarnings;
 import io.understudy.aaa.certificate.RevocationLists;
 import io.understudy.part.os.PrivateFiles;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**

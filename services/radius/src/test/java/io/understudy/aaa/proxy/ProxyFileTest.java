@@ -1,13 +1,12 @@
 package io.understudy.aaa.proxy;
 
-import java.util.stream.Stream;
-import io.understudy.aaa.packet.Dictionary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.aaa.packet.Attribute;
+import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.HopKey;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
@@ -22,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package io.understudy.aaa.server;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.understudy.aaa.login.LoginReasons;
 import io.understudy.aaa.login.LoginVerdict;

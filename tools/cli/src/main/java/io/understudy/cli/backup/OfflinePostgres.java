@@ -1,15 +1,12 @@
 package io.understudy.cli.backup;
 
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import java.util.HexFormat;
-import io.understudy.core.text.UncopiedTables;
 import io.understudy.cli.Console;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.host.process.Account;
 import io.understudy.host.process.Child;
 import io.understudy.host.process.CommandResult;
@@ -18,15 +15,18 @@ import io.understudy.host.process.Launch;
 import io.understudy.host.process.Spawner;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs PostgreSQL on unpacked base backups, without a node. Its processes end with this one. */

@@ -1,8 +1,5 @@
 package io.understudy.cli.backup;
 
-import io.understudy.cluster.register.DurableFile;
-import java.util.stream.Stream;
-import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.DataDirectory;
@@ -13,8 +10,10 @@ import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.backup.NodeRestore;
 import io.understudy.cluster.backup.RestorePlan;
 import io.understudy.cluster.backup.RestoreRecord;
+import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
+import io.understudy.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

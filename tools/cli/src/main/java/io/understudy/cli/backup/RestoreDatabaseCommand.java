@@ -1,8 +1,8 @@
 package io.understudy.cli.backup;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.database.DatabaseLogin;
+import io.understudy.core.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,5 @@
 package io.understudy.cli.copy;
 
-import io.understudy.core.text.ShellWord;
 import static io.understudy.cli.text.Columns.cut;
 import static io.understudy.cli.text.Columns.fit;
 import static io.understudy.cli.text.Columns.right;
@@ -13,6 +12,7 @@ import io.understudy.cli.show.Style;
 import io.understudy.cli.show.Wrapping;
 import io.understudy.cli.text.Durations;
 import io.understudy.cli.text.ShortNames;
+import io.understudy.core.text.ShellWord;
 import io.understudy.core.view.CopiesView;
 import io.understudy.core.view.CopyRunView;
 import io.understudy.core.view.CopySetView;

@@ -1,6 +1,5 @@
 package io.understudy.cli.demo;
 
-import io.understudy.core.text.ShellWord;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
@@ -11,6 +10,7 @@ import io.understudy.cli.remote.Endpoints;
 import io.understudy.cli.remote.KnownNodes;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.text.CommandTexts;
+import io.understudy.core.text.ShellWord;
 import io.understudy.core.view.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.understudy.cli.demo;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.node.StartupProgress;
+import io.understudy.core.text.ShellWord;
 import io.understudy.host.guard.Registry;
 import io.understudy.host.process.StopMarker;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.understudy.cli.devices;
 
-import io.understudy.core.text.ShellWord;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeOptions;
+import io.understudy.core.text.ShellWord;
 
 /** Prints the configuration history of one device. */
 final class DeviceHistory {

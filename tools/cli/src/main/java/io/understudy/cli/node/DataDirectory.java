@@ -1,9 +1,9 @@
 package io.understudy.cli.node;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.text.ShellWord;
 import io.understudy.host.guard.GuardSocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;

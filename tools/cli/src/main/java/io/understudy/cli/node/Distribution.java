@@ -1,8 +1,8 @@
 package io.understudy.cli.node;
 
-import io.understudy.host.process.JavaRuntime;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.host.process.JavaRuntime;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.understudy.cli.node;
 
-import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.casting.CastingFile;
+import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.membership.MembershipFile;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;

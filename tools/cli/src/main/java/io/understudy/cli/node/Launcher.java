@@ -1,7 +1,5 @@
 package io.understudy.cli.node;
 
-import io.understudy.host.log.QueuedOutput;
-import io.understudy.host.log.QueuedHandler;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.archive.ClassArchive;
@@ -11,6 +9,8 @@ import io.understudy.host.address.HostAddresses;
 import io.understudy.host.guard.Guard;
 import io.understudy.host.guard.GuardSocket;
 import io.understudy.host.guard.Registry;
+import io.understudy.host.log.QueuedHandler;
+import io.understudy.host.log.QueuedOutput;
 import io.understudy.host.port.HostGate;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.port.PortGate;

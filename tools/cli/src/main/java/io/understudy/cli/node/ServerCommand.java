@@ -1,8 +1,8 @@
 package io.understudy.cli.node;
 
-import io.understudy.host.process.JavaRuntime;
 import io.understudy.cli.archive.ClassArchive;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.host.process.JavaRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.understudy.cli.people;
 
-import io.understudy.cluster.document.YamlDocument;
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,9 +9,11 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cluster.document.SavedFile;
+import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.parse.Checked;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The settings of a directory or a provider, as people write and read them: YAML. */
 final class SourceFile {

@@ -1,6 +1,5 @@
 package io.understudy.cli.setup;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -9,6 +8,7 @@ import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.explain.Protections;
+import io.understudy.core.text.ShellWord;
 import io.understudy.core.view.ProtectionView;
 import io.understudy.host.arbiter.ArbiterCheck;
 import io.understudy.host.arbiter.Share;

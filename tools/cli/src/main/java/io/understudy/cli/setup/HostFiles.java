@@ -1,10 +1,10 @@
 package io.understudy.cli.setup;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.Distribution;
 import io.understudy.core.config.node.NodeConfiguration.Role;
+import io.understudy.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,13 +1,12 @@
 package io.understudy.cli.setup;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.understudy.cli.remote.RestPath;
-import io.understudy.cli.remote.Endpoints;
-import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.NodeSetup;
+import io.understudy.cli.remote.Endpoints;
+import io.understudy.cli.remote.NodeClient;
+import io.understudy.cli.remote.RestPath;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.join.OpenSeat;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,13 +1,12 @@
 package io.understudy.cli.setup;
 
-import io.understudy.core.text.ShellWord;
-import io.understudy.cluster.member.MemberDisk;
-import io.understudy.cli.node.DataDirectory;
-import io.understudy.cli.node.NodeSetup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.cli.node.DataDirectory;
 import io.understudy.cli.node.Distribution;
+import io.understudy.cli.node.NodeSetup;
 import io.understudy.cluster.join.Joining;
+import io.understudy.cluster.member.MemberDisk;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -15,6 +14,7 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.join.JoinCode;
 import io.understudy.core.join.JoinDoor;
 import io.understudy.core.join.OpenSeat;
+import io.understudy.core.text.ShellWord;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

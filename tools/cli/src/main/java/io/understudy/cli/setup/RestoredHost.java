@@ -1,16 +1,16 @@
 package io.understudy.cli.setup;
 
-import io.understudy.core.casting.Arbiter;
-import io.understudy.core.text.ShellWord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.NodeSetup;
 import io.understudy.cluster.backup.HostFile;
 import io.understudy.cluster.backup.RestoreRecord;
 import io.understudy.cluster.join.Joining;
+import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.join.OpenSeat;
+import io.understudy.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.understudy.core.config.service;
 
-import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.parse.Keys;
+import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.core.text.Phrase;

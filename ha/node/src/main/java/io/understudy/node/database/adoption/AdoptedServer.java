@@ -1,11 +1,11 @@
 package io.understudy.node.database.adoption;
 
-import io.understudy.core.text.ShellWord;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.database.DatabaseConfiguration.Engine;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.ShellWord;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.PhrasedException;
 import io.understudy.host.process.ProcessId;

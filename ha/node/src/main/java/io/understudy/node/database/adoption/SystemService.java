@@ -1,9 +1,9 @@
 package io.understudy.node.database.adoption;
 
-import io.understudy.core.text.ShellWord;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.cluster.register.DurableFile;
+import io.understudy.core.text.ShellWord;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.CommandResult;
 import io.understudy.host.process.Launch;

@@ -1,8 +1,8 @@
 package io.understudy.node.database.mariadb;
 
-import io.understudy.core.text.UncopiedTables;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.DegradedCondition;

@@ -1,6 +1,5 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.node.database.StandbyProgress;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
@@ -22,6 +21,7 @@ import io.understudy.node.database.EpochRecord;
 import io.understudy.node.database.OpenCopy;
 import io.understudy.node.database.Progress;
 import io.understudy.node.database.SeedSource;
+import io.understudy.node.database.StandbyProgress;
 import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.StopResult;
 import io.understudy.node.database.Upstream;

@@ -1,8 +1,8 @@
 package io.understudy.node.database.postgresql;
 
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
 import io.understudy.node.database.DatabasePlace;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -181,8 +181,7 @@ final class Sessions implements AutoCloseable {
             properties.setProperty("preferQueryMode", "simple");
             properties.setProperty("assumeMinServerVersion", "13");
         }
-        String options =
-                UNLIMITED + (encrypted ? SHORT_TIMEOUTS : "") + (replication ? "" : ALONE);
+        String options = UNLIMITED + (encrypted ? SHORT_TIMEOUTS : "") + (replication ? "" : ALONE);
         // The owner of another database must not get its functions called as superuser.
         properties.setProperty(
                 "options",

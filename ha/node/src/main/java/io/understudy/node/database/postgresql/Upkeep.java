@@ -1,8 +1,7 @@
 package io.understudy.node.database.postgresql;
 
-import java.util.List;
-import io.understudy.core.text.UncopiedTables;
 import io.understudy.core.database.DatabaseRole;
+import io.understudy.core.text.UncopiedTables;
 import io.understudy.host.process.ChildKind;
 import io.understudy.node.database.CommandGate;
 import io.understudy.node.database.DatabaseException;
@@ -11,6 +10,7 @@ import io.understudy.node.database.Upstream;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,7 +1,7 @@
 package io.understudy.node.database.storage;
 
-import io.understudy.core.text.ShellWord;
 import io.understudy.cluster.register.DurableFile;
+import io.understudy.core.text.ShellWord;
 import io.understudy.host.process.Account;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
