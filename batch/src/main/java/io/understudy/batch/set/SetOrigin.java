@@ -1,5 +1,6 @@
 package io.understudy.batch.set;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopiedName;
 import io.understudy.core.instance.InstanceName;
@@ -37,7 +38,7 @@ public record SetOrigin(
         Instant taken,
         String run,
         Map<String, String> traits,
-        String generation) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String generation) {
 
     private static final int LONGEST = 300;
     private static final int MOST_TRAITS = 64;
