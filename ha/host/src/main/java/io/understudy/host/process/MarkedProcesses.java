@@ -37,6 +37,7 @@ public final class MarkedProcesses {
     private static final int LOOKS_WHILE_RUNNABLE = 100;
 
     private final Map<String, List<Long>> numbers = new HashMap<>();
+    private byte[] buffer = new byte[8192];
     private boolean read;
 
     /** Returns the numbers of those that carry exactly {@code mark}; zombies carry none. */
@@ -68,8 +69,8 @@ public final class MarkedProcesses {
     /** Notes the process under its mark; returns false if it is to be looked at again. */
     private boolean sort(long pid) {
         String environment;
-        try (FileInputStream in = new FileInputStream("/proc/" + pid + "/environ")) {
-            environment = new String(in.readAllBytes(), ISO_8859_1);
+        try {
+            environment = environmentOf(pid);
         } catch (IOException goneOrNotOurs) {
             return true;
         }
@@ -83,6 +84,23 @@ public final class MarkedProcesses {
             numbers.computeIfAbsent(mark, m -> new ArrayList<>()).add(pid);
         }
         return true;
+    }
+
+    /**
+     * Reads the environment with one system call. If the process executes another program between
+     * two calls, the second reports the end of the file, and the mark may be in the missing part.
+     */
+    private String environmentOf(long pid) throws IOException {
+        while (true) {
+            try (FileInputStream in = new FileInputStream("/proc/" + pid + "/environ")) {
+                int length = Math.max(0, in.read(buffer));
+                if (length < buffer.length) {
+                    return new String(buffer, 0, length, ISO_8859_1);
+                }
+            }
+            // The kernel limits an environment to 6 MiB.
+            buffer = new byte[buffer.length * 2];
+        }
     }
 
     private static boolean mayHaveOne(long pid) {

@@ -22,6 +22,11 @@ class MarkedProcessesTest {
     private Process start(String value, String... command) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put(MarkedProcesses.VARIABLE, value);
+        // The order of the variables is unspecified: with this many, the mark is far from the
+        // start.
+        for (int i = 0; i < 200; i++) {
+            builder.environment().put("PADDING_" + i, "x".repeat(1000));
+        }
         Process process = builder.start();
         started.add(process);
         return process;
@@ -45,7 +50,7 @@ class MarkedProcessesTest {
                     file,
                     "n=$((${n:-0}+1)); export n; [ $n -gt 2000 ] && exec sleep 60; exec sh \"$0\"\n");
             Process changing = start(mark, "sh", file.toString());
-            for (int look = 0; look < 20; look++) {
+            for (int look = 0; look < 200; look++) {
                 assertEquals(List.of(changing.pid()), new MarkedProcesses().with(mark));
             }
         } finally {
