@@ -112,7 +112,8 @@ class RadiusCommandsTest {
         command.awaitLogin("bob", "hello", true, "Hello, bob");
         assertTrue(
                 SealedSecrets.isSealed(
-                        radius.query("SELECT value FROM radcheck WHERE username = 'bob'")));
+                        radius.query(
+                                "SELECT value FROM radcheck WHERE username = 'bob' AND attribute = 'Cleartext-Password'")));
     }
 
     @Test

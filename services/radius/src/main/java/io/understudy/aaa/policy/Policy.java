@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  * apply first, then the user's rules, those of its groups, and those of its profile's groups.
  */
 public final class Policy {
+    private static final String FOREIGN_REALM =
+            "the realm of this name is not in " + PolicyOptions.REALMS;
+
     private final Devices devices;
     private final UserTable users;
     private final GroupRules groups;
@@ -146,6 +150,11 @@ public final class Policy {
             return login.decidesAuthentication() ? login.result() : unknown(name);
         }
         RuleSet own = compile(rows.get());
+        Optional<Ruling> otherName =
+                own.exactName().flatMap(row -> refuseOtherName(name, rows.get().name(), row));
+        if (otherName.isPresent()) {
+            return otherName.get();
+        }
         if (own.isEntry()) {
             return ruleOnEntry(own, login);
         }
@@ -159,6 +168,22 @@ public final class Policy {
             applyGroupsAndProfile(login);
         }
         return login.result();
+    }
+
+    /** FreeRADIUS removes only the realms that it knows, and compares MAC addresses as text. */
+    private Optional<Ruling> refuseOtherName(String name, String stored, RuleSource row) {
+        Predicate<String> same = options.ignoreCase() ? stored::equalsIgnoreCase : stored::equals;
+        if (same.test(name)) {
+            return Optional.empty();
+        }
+        if (!same.test(withoutDomain(name))) {
+            return Optional.of(
+                    Ruling.refused(
+                            "no user of this name is known: it is spelled " + stored, row.rule()));
+        }
+        return options.realms().names().isEmpty()
+                ? Optional.of(Ruling.refused(FOREIGN_REALM, row.rule()))
+                : Optional.empty();
     }
 
     /** Other entries may stand in for the user's own, but never for one that blocks the user. */
@@ -220,10 +245,7 @@ public final class Policy {
 
     private Ruling unknown(String name) {
         return Ruling.refused(
-                isForeign(name)
-                        ? "the realm of this name is not in " + PolicyOptions.REALMS
-                        : "no user of this name is known",
-                "");
+                isForeign(name) ? FOREIGN_REALM : "no user of this name is known", "");
     }
 
     private RuleSet compile(UserRows rows) {

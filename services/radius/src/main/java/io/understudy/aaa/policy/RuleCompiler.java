@@ -43,6 +43,7 @@ final class RuleCompiler {
     private static final Set<String> CONTROLS =
             Set.of(
                     "auth-type",
+                    "exact-user-name",
                     "expiration",
                     "fall-through",
                     "import-blocked",
@@ -137,6 +138,7 @@ final class RuleCompiler {
         private final Set<String> assigned = new HashSet<>(4);
         private Optional<Boolean> fallThrough = Optional.empty();
         private OptionalInt position = OptionalInt.empty();
+        private Optional<RuleSource> exactName = Optional.empty();
         private String owner = "";
         private boolean brokenCheck;
         private boolean rejects;
@@ -160,7 +162,8 @@ final class RuleCompiler {
                     quotas,
                     actions,
                     fallThrough,
-                    rejects);
+                    rejects,
+                    exactName);
         }
 
         private RuleSet.Kind kind() {
@@ -335,6 +338,13 @@ final class RuleCompiler {
                         throw new IllegalArgumentException("'" + value + "' is not a position");
                     }
                     position = OptionalInt.of(Integer.parseInt(value));
+                }
+                case "exact-user-name" -> {
+                    if (group || !value.equalsIgnoreCase("Yes")) {
+                        throw new IllegalArgumentException(
+                                RuleSupport.EXACT_NAME + " applies to a user, with the value Yes");
+                    }
+                    exactName = Optional.of(source);
                 }
                 case "fall-through" -> {
                     // It has an effect in a reply row only.

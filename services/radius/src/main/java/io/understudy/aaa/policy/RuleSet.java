@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  * @param actions what the other rows do then
  * @param fallThrough whether later groups or entries apply too; empty if no row says
  * @param rejects whether it has {@code Auth-Type := Reject}
+ * @param exactName the row {@code Exact-User-Name}
  */
 record RuleSet(
         Kind kind,
@@ -24,7 +25,8 @@ record RuleSet(
         List<TimeQuota> quotas,
         List<Consumer<Evaluation>> actions,
         Optional<Boolean> fallThrough,
-        boolean rejects) {
+        boolean rejects,
+        Optional<RuleSource> exactName) {
 
     /** Whose rows they are. */
     enum Kind {

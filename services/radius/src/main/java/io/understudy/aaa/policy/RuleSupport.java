@@ -18,6 +18,9 @@ public final class RuleSupport {
     /** The check attribute that rejects in place of what an import could not represent. */
     public static final String BLOCKED = "Import-Blocked";
 
+    /** The check attribute with which a user logs in only as stored, or with a listed realm. */
+    public static final String EXACT_NAME = "Exact-User-Name";
+
     /** The start of the names of the groups that hold {@code DEFAULT} entries. */
     public static final String DEFAULT_GROUP = "DEFAULT#";
 

@@ -2,7 +2,6 @@ package io.understudy.cli.freeradius;
 
 import io.understudy.aaa.migration.MigrationTable;
 import io.understudy.aaa.packet.AddressRange;
-import io.understudy.aaa.packet.MacAddress;
 import io.understudy.aaa.policy.HostName;
 import io.understudy.aaa.policy.RuleSupport;
 import io.understudy.aaa.policy.UserTable;
@@ -345,9 +344,10 @@ final class SiteBuilder {
         if (!add(source, MigrationTable.USER, name)) {
             return Optional.empty();
         }
-        if (MacAddress.read(name).isPresent()) {
-            findings.addOnce(Effect.REVIEW, source, name, "mac-name");
-        }
+        store(
+                MigrationTable.RADCHECK,
+                name,
+                SourceRule.of(source, RuleSupport.EXACT_NAME, ":=", "Yes"));
         if (configuration.filtersNames() && SiteConfiguration.FILTERED_NAME.matcher(name).find()) {
             findings.add(Effect.SAME, source, name, "filtered-name");
             store(MigrationTable.RADCHECK, name, SourceRule.blocking(source, "filter_username"));

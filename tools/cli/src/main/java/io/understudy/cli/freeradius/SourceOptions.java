@@ -64,7 +64,7 @@ final class SourceOptions {
         if (site.count(MigrationTable.USER) > 0) {
             site.findings()
                     .add(
-                            Effect.REVIEW,
+                            Effect.NOTE,
                             "radius.realms",
                             String.join(", ", site.configuration().localRealms()),
                             "realms");

@@ -148,7 +148,7 @@ class FreeRadiusComparisonTest {
         try (SourceSite rows = start(List.of("radcheck ann Cleartext-Password := one"))) {
             ImportedSite imported = importFrom(rows, copy.resolve("mods-config/files/authorize"));
             assertEquals(
-                    List.of("proxied-realm", "realms", "dial-up"),
+                    List.of("proxied-realm", "dial-up", "realms"),
                     imported.findings().stream().map(Findings.Finding::code).toList(),
                     imported.findings()::toString);
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.aaa.policy.RuleSupport;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.remote.NodeClient;
@@ -53,6 +54,7 @@ class FreeRadiusFilesTest {
                         .toList();
         return site.rows().stream()
                 .filter(row -> row[0].startsWith("rad") || row[0].equals("nas"))
+                .filter(row -> !row[2].equals(RuleSupport.EXACT_NAME))
                 .map(row -> String.join(" ", row) + "\n")
                 .collect(Collectors.joining());
     }
@@ -254,8 +256,8 @@ class FreeRadiusFilesTest {
                 terminal.err());
         JsonNode listed = NodeClient.JSON.readTree(terminal.out()).path("findings");
         assertEquals(
-                List.of("no-configuration", "realms", "rejects"), listed.findValuesAsText("code"));
-        JsonNode finding = listed.get(2);
+                List.of("no-configuration", "rejects", "realms"), listed.findValuesAsText("code"));
+        JsonNode finding = listed.get(1);
         assertEquals("LOSS", finding.path("effect").asText());
         assertEquals(file + ":2", finding.at("/rows/0/source").asText());
         assertFalse(terminal.out().contains("hunter2"), terminal.out());

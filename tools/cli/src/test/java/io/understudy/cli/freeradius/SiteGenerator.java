@@ -9,7 +9,17 @@ import java.util.stream.IntStream;
 /** Generates a site, and logins to it, in the format of sites.txt. */
 final class SiteGenerator {
 
-    private static final List<String> USERS = List.of("ann", "bob", "cy", "di", "ed", "flo");
+    private static final List<String> USERS =
+            List.of("ann", "bob", "cy", "di", "ed", "02aabbcc0001");
+    private static final List<String> OTHER_NAMES =
+            List.of(
+                    "nobody",
+                    "no..body",
+                    "Ann",
+                    "ann@other.example",
+                    "OTHER\\bob",
+                    "02-AA-BB-CC-00-01",
+                    "02AABBCC0001");
     private static final List<String> GROUPS = List.of("g1", "g2", "g3", "g4");
 
     private static final List<String> PASSWORDS =
@@ -178,7 +188,7 @@ final class SiteGenerator {
 
     private void addLogin() {
         List<String> words = new ArrayList<>();
-        words.add(random.nextInt(8) == 0 ? any(List.of("nobody", "no..body")) : any(USERS));
+        words.add(random.nextInt(5) == 0 ? any(OTHER_NAMES) : any(USERS));
         words.add(any(List.of("pap", "pap", "chap", "mschap")));
         words.add(any(List.of("one", "two")));
         maybe(words, 2, () -> "NAS-Identifier=" + any(List.of("sw1", "sw2", "swd")));
