@@ -34,6 +34,10 @@ public final class HeadlineLines {
                     "members-joining",
                     "not-redundant");
 
+    /** Healthy situations whose next step says how to undo them. */
+    private static final Set<String> WITHOUT_STANDBY_OR_SERVICE =
+            Set.of("stand-alone", "service-disabled");
+
     private final AnswerWords words;
     private final Style style;
     private final OffsetDateTime now;
@@ -95,7 +99,12 @@ public final class HeadlineLines {
     private void whole(Headline headline) {
         wrapped(0, words.sentence(headline.what()), paint(headline));
         if (isGood(headline)) {
-            wrapped(0, words.text("status.next-nothing"), style::good);
+            wrapped(
+                    0,
+                    WITHOUT_STANDBY_OR_SERVICE.contains(headline.situation())
+                            ? words.sentence(headline.next())
+                            : words.text("status.next-nothing"),
+                    style::good);
             return;
         }
         if (headline.sinceMillis() != null) {

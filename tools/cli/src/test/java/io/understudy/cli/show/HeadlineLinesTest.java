@@ -73,6 +73,14 @@ class HeadlineLinesTest {
     }
 
     @Test
+    void aStandaloneInstanceSaysHowToAddAStandby() throws IOException {
+        String alone = DOWN.replace("service-stopped", "stand-alone");
+        assertEquals(
+                List.of("alpha serves nms.", "Start it."),
+                lines(alone.formatted("GOOD", "5", "alpha serves nms.", "null")));
+    }
+
+    @Test
     void aNodeOfAnEarlierVersionDoesNotWeighIt() throws IOException {
         String former = DOWN.replace("\"gravity\": \"%s\", ", "");
         assertEquals(
