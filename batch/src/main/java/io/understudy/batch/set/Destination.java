@@ -21,7 +21,7 @@ public final class Destination {
     private static final String MARKER = ".understudy-backups";
 
     /**
-     * What this node has seen.
+     * This node's observations.
      *
      * @param setup the setup to which the record belongs; empty if unknown
      */

@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * What a command did on this host without the node, kept in the data directory until the node adds
- * it to its audit log.
+ * Audit records of commands that ran without the node, kept in the data directory until the node
+ * adds them to its audit log.
  *
  * @param who the operating system's user
  * @param command what was run, and on what

@@ -34,32 +34,6 @@ public record Settings(
         boolean lastCopy,
         boolean catchUp) {
 
-    /** For an instance whose planned moves wait for its replicated data, if it has any. */
-    public Settings(
-            NodeName self,
-            InstanceName instance,
-            NodeName home,
-            NodeName backup,
-            Timers timers,
-            boolean automaticFailover,
-            boolean automaticFallback,
-            Data data,
-            boolean continues,
-            boolean lastCopy) {
-        this(
-                self,
-                instance,
-                home,
-                backup,
-                timers,
-                automaticFailover,
-                automaticFallback,
-                data,
-                continues,
-                lastCopy,
-                data.present());
-    }
-
     /** For an instance whose planned moves wait for nothing. */
     public Settings(
             NodeName self,

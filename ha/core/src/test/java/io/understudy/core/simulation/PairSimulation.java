@@ -98,7 +98,8 @@ final class PairSimulation {
                             false,
                             data,
                             false,
-                            false);
+                            false,
+                            data.present());
             node.instances.add(new PairInstance(node, settings, history));
         }
     }

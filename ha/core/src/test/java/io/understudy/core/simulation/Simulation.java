@@ -159,7 +159,8 @@ public final class Simulation {
                 automaticFallback,
                 data,
                 continues,
-                lastCopy);
+                lastCopy,
+                data.present());
     }
 
     /** The lease over, hand-over given up, a failed start retried, copied anew. */

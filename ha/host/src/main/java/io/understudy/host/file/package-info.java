@@ -1,2 +1,2 @@
-/** What Java cannot do with files: extended attributes, and the account IDs in ACLs. */
+/** File operations that Java lacks: extended attributes, and the account IDs in ACLs. */
 package io.understudy.host.file;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What both nodes leave alone. The standby takes the patterns from the active node. */
+/** The paths that both nodes ignore. The standby takes the patterns from the active node. */
 record Exclusions(List<ExcludePattern> patterns) {
 
     static final Exclusions NONE = new Exclusions(List.of());

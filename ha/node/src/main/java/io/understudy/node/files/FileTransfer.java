@@ -207,7 +207,7 @@ final class FileTransfer implements Closeable {
                 && tree.stat(entry.path()).filter(entry::isUnchangedSince).isPresent();
     }
 
-    /** What was written after access was withdrawn must not arrive with the old permissions. */
+    /** Data written after access was withdrawn must not arrive with the old permissions. */
     private boolean hasKeptAccess(FileEntry entry) throws IOException {
         return tree.stat(entry.path())
                 .filter(entry::hasInodeOf)

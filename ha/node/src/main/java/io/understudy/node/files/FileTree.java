@@ -48,7 +48,7 @@ final class FileTree {
     private final Map<String, UserPrincipal> users = new HashMap<>();
     private final Map<String, GroupPrincipal> groups = new HashMap<>();
 
-    /** What was last changed before this time cannot be changing in this round. */
+    /** A file last changed before this time cannot be changing in this round. */
     private final long settledNanos;
 
     FileTree(Path root, Clock wall) throws IOException {

@@ -92,7 +92,8 @@ public record Instances(
                 group.fallback() == GroupConfiguration.Mode.AUTOMATIC,
                 data(instance),
                 group.onQuorumLoss() == QuorumLoss.CONTINUE && leastLease.isEmpty(),
-                instance.copies().filter(plan -> !plan.moved().isEmpty()).isPresent());
+                instance.copies().filter(plan -> !plan.moved().isEmpty()).isPresent(),
+                data(instance).present());
     }
 
     /** Several databases move together, so the most careful of their settings counts for all. */

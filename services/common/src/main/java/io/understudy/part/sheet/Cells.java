@@ -19,7 +19,7 @@ public final class Cells {
     /** Not three zeros: {@code 1.000} is a thousand in some countries. */
     private static final Pattern WHOLE_NUMBER = Pattern.compile("(\\d{1,9})(?:[.,]00?)?");
 
-    /** What only groups digits: no-break and thin spaces, and the apostrophes of Switzerland. */
+    /** Digit separators: no-break and thin spaces, and the apostrophes of Switzerland. */
     private static final String GROUPING = "[\\u00A0\\u2007\\u2009\\u202F'\\u2019]";
 
     private static final String GROUPED =

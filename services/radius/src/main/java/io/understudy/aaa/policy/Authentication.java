@@ -23,7 +23,7 @@ final class Authentication {
     private boolean typeOfDefault;
     private boolean ownPassword;
 
-    /** What a value of {@code Auth-Type} asks for. */
+    /** The meaning of an {@code Auth-Type} value. */
     enum Demand {
         ACCEPT,
         REJECT,

@@ -27,7 +27,7 @@ public record FederationClients(boolean configured, List<AddressRange> addresses
                     ProxyAttributes.CHARGEABLE_USER_IDENTITY,
                     ProxyAttributes.EAP_KEY_NAME);
 
-    /** What a challenge needs to ask the user for a second factor. */
+    /** The attributes that a challenge needs to ask the user for a second factor. */
     private static final Set<Integer> PROMPTS =
             Set.of(Attribute.REPLY_MESSAGE, ProxyAttributes.PROMPT);
 

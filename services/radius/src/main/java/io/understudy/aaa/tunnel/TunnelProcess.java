@@ -69,7 +69,7 @@ final class TunnelProcess implements Closeable {
     private volatile int port;
     private volatile boolean usesPreviousCertificate;
 
-    /** What the configured files held when they were last read. */
+    /** The contents of the configured files when they were last read. */
     private Optional<ServerKeyPair> seenPair = Optional.empty();
 
     private Optional<String> seenAuthorities = Optional.empty();

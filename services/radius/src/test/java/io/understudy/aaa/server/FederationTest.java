@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a federation's proxy learns about a local user who roams. */
+/** The data that a federation's proxy receives about a local user who roams. */
 class FederationTest {
 
     private static final String MARKED = "radius.federation-clients=192.0.2.1, 127.0.0.0/8\n";

@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
  */
 final class CheckConverter {
 
-    /** What FreeRADIUS resolves in a table's value. */
+    /** The escapes that FreeRADIUS resolves in a table's value. */
     static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\]|[0-7]{3}|x\\p{XDigit}{2})");
 
-    /** What POSIX and Java read differently; FreeRADIUS is built with POSIX or with PCRE. */
+    /** Syntax that POSIX and Java read differently; FreeRADIUS is built with POSIX or with PCRE. */
     private static final Pattern NOT_POSIX =
             Pattern.compile("\\\\[\\p{Alnum}<>`'&&[^wWsSb]]|\\(\\?|&&|[*+?}]\\+|\\[[.=].+[.=]]]");
 

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What behaves differently after the import, or is converted by it, grouped by reason. */
+/** Rows that behave differently after the import, or are converted by it, grouped by reason. */
 final class Findings {
 
     /** Further rows are counted but not listed. */
     private static final int MAX_LISTED = 2_000_000;
 
-    /** What a finding means for logins, in the order of the report. */
+    /** The effect of a finding on logins, in the order of the report. */
     enum Effect {
         /** FreeRADIUS may reject logins in a way that cannot be traced to entries. */
         WIDER("migrate.wider", true),

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a site's configuration directory adds to its rows. Reading it reports what is lost. */
+/** The restrictions in a site's configuration directory. Reading it reports those that are lost. */
 final class SiteConfiguration {
 
     /** Stands in if the directory is not known. */

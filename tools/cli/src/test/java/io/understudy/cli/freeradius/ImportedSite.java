@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import picocli.CommandLine;
 
-/** What the command uploads for a source, and how the server judges logins by those rows. */
+/** The rows that the command uploads for a source, and the server's verdicts on logins. */
 final class ImportedSite {
 
     private final List<String[]> rows;

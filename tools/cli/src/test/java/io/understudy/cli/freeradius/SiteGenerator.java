@@ -72,7 +72,7 @@ final class SiteGenerator {
                     "Idle-Timeout 300",
                     "NAS-Identifier sw1");
 
-    /** What few sites have, and what often cannot be represented. */
+    /** Rare items, many of which cannot be represented. */
     private static final List<String> ODDITIES =
             List.of(
                     "User-Password == one",

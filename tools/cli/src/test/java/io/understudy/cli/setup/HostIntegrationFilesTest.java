@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is shipped for firewalld and SELinux. */
+/** The files that are shipped for firewalld and SELinux. */
 class HostIntegrationFilesTest {
 
     private static final Path ROOT = Path.of("../..");

@@ -27,7 +27,7 @@ public final class RepairTask {
     private final PeriodicTask task;
     private int damagedChecks;
 
-    /** What is kept intact. */
+    /** The object that is repaired. */
     public interface Target {
         /** Throws if the server cannot tell now. */
         boolean isIntact() throws IOException, SQLException;

@@ -1,6 +1,6 @@
 package io.understudy.node.database.storage;
 
-/** What becomes of a copy that a new one replaces. */
+/** The retention of a copy that a new one replaces. */
 public enum Retention {
     /** It holds nothing that the primary lacks, and is deleted. */
     NONE,

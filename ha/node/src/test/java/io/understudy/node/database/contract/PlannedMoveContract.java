@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a planned move relies on in every engine, with a standby that is slow to apply. */
+/** The requirements of a planned move on every engine, with a standby that is slow to apply. */
 @Tag("servers")
 @Tag("full")
 abstract class PlannedMoveContract {

@@ -271,7 +271,7 @@ class SettingsTest {
     void the_table_of_settings_is_PostgreSQLs_own() throws Exception {
         List<String> wrong = new ArrayList<>();
         String file = Files.readString(alpha.root().resolve("settings/postgresql.conf"));
-        // What comes earlier is a default, which operators may override.
+        // An earlier setting is a default, which operators may override.
         String written = file.substring(file.indexOf("\nlisten_addresses"));
         for (DatabaseSetting setting : DatabaseSettings.all().values()) {
             String is =
