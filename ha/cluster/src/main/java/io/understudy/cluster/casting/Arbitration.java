@@ -1,18 +1,18 @@
 package io.understudy.cluster.casting;
 
+import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.text.Phrase;
-import io.understudy.core.time.Moment;
 import java.util.Optional;
 
 /** Access to the configured arbiter and to the gateway. */
 public interface Arbitration extends AutoCloseable {
 
     /**
-     * Returns since when the gateway has answered without a gap; empty while it is lost. An arbiter
-     * that needs no gateway returns a fixed past moment if there is none. Does not block.
+     * Returns the gateway's present run of answers; empty while it is lost. An arbiter that needs
+     * no gateway returns an endless run if there is none. Does not block.
      */
-    Optional<Moment> gatewaySince();
+    Optional<AnswerStreak> gateway();
 
     /**
      * Asks for the casting vote. Blocks within a limit; one call at a time.

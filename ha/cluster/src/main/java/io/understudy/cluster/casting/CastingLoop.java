@@ -122,7 +122,7 @@ final class CastingLoop {
                 beats.contact() == Contact.HEARD ? Optional.of(beats.lastBeat()) : Optional.empty();
         return new CastingFacts(
                 now(),
-                host.arbitration().gatewaySince(),
+                host.arbitration().gateway(),
                 lastBeat,
                 beats.mainLost(),
                 leases.summary(peer),

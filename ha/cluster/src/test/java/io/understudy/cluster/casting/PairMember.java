@@ -5,6 +5,7 @@ import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.testing.TestNodes;
 import io.understudy.cluster.votes.LeaseVotes;
+import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.casting.CastingRecord;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -110,8 +111,8 @@ final class PairMember implements SplitListener {
         private final Moment opened = new Moment(System.nanoTime());
 
         @Override
-        public Optional<Moment> gatewaySince() {
-            return Optional.of(opened);
+        public Optional<AnswerStreak> gateway() {
+            return Optional.of(new AnswerStreak(opened, new Moment(System.nanoTime())));
         }
 
         @Override

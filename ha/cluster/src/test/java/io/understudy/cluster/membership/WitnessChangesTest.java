@@ -16,6 +16,7 @@ import io.understudy.cluster.testing.TestNodes;
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.cluster.witness.Witness;
+import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
@@ -154,7 +155,7 @@ class WitnessChangesTest {
         public CastingHost openArbiter(NodeConfiguration node, long generation) {
             return new CastingHost(
                     node.arbiter().orElseThrow(),
-                    new NoArbiter(Optional.of(new Moment(System.nanoTime())), Optional.empty()),
+                    new NoArbiter(new Moment(System.nanoTime()), Optional.empty()),
                     () -> true,
                     instance -> false,
                     Optional::empty);
@@ -181,8 +182,12 @@ class WitnessChangesTest {
         }
     }
 
-    private record NoArbiter(Optional<Moment> gatewaySince, Optional<Phrase> problem)
-            implements Arbitration {
+    private record NoArbiter(Moment opened, Optional<Phrase> problem) implements Arbitration {
+        @Override
+        public Optional<AnswerStreak> gateway() {
+            return Optional.of(new AnswerStreak(opened, new Moment(System.nanoTime())));
+        }
+
         @Override
         public ArbiterAnswer ask(long term, boolean probeAddresses) {
             return ArbiterAnswer.UNAVAILABLE;

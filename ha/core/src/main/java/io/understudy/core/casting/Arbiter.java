@@ -36,7 +36,7 @@ public enum Arbiter {
     }
 
     /** Returns the longest pause of a node that its peer cannot have acted on. */
-    Duration longestPause() {
-        return Duration.ofMillis(this == FENCE ? 3_000 : 600);
+    Duration longestPause(boolean keeper) {
+        return Duration.ofMillis(this == FENCE ? 3_000 : keeper ? 1_300 : 800);
     }
 }

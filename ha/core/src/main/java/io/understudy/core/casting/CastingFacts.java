@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A node's observations at one moment, apart from the other node's status.
  *
- * @param gatewaySince since when the gateway has answered without a gap; empty while it is lost
+ * @param gateway the gateway's present run of answers; empty while it is lost
  * @param lastBeat the other node's last heartbeat; empty unless it counts as heard
  * @param mainLost its heartbeat arrives by the direct link only
  * @param leases this node's leases and votes
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record CastingFacts(
         Moment now,
-        Optional<Moment> gatewaySince,
+        Optional<AnswerStreak> gateway,
         Optional<Moment> lastBeat,
         boolean mainLost,
         LeaseSummary leases,

@@ -134,7 +134,7 @@ public final class CastingMember {
                 ready,
                 facts.leases().serving(),
                 facts.leases().backed(),
-                facts.gatewaySince().isPresent(),
+                facts.gateway().isPresent(),
                 isWithdrawn() && !taking,
                 needsNewTerm);
     }
@@ -192,8 +192,7 @@ public final class CastingMember {
                 facts.startAloneAfter()
                         .filter(limit -> absence().compareTo(limit) >= 0)
                         .isPresent();
-        boolean able =
-                record.role() == TOGETHER && !isWithdrawn() && facts.gatewaySince().isPresent();
+        boolean able = record.role() == TOGETHER && !isWithdrawn() && facts.gateway().isPresent();
         return waited && able && !peer.wasEverHeard() ? take(Cause.ORDERED) : Optional.empty();
     }
 
@@ -259,8 +258,7 @@ public final class CastingMember {
             return;
         }
         needsNewTerm = true;
-        failedWithoutGateway =
-                answer == ArbiterAnswer.UNAVAILABLE && facts.gatewaySince().isEmpty();
+        failedWithoutGateway = answer == ArbiterAnswer.UNAVAILABLE && facts.gateway().isEmpty();
         boolean urgent =
                 asked.probeAddresses() || (record.arbiter() == Arbiter.SHARE && !asked.pastLease());
         nextRequest = facts.now().plus(urgent ? RETRY : SLOW_RETRY);
@@ -287,7 +285,13 @@ public final class CastingMember {
         return mayAsk()
                 && !peer.hasJustResumed(facts.now())
                 && !yieldsToConnectedPeer()
+                && (record.arbiter() != Arbiter.GATEWAY || rules.hasWaited(isPeerOut()))
                 && ArbiterSchedule.isDue(record.arbiter(), goesFirst, waited(), facts);
+    }
+
+    /** A node that still answers has withdrawn, or has stopped trusting its own view by now. */
+    private boolean isPeerOut() {
+        return peer.hasProvenSilence() || peer.isAbsentThoughHeard(facts.now(), isKeeper());
     }
 
     /**
@@ -296,7 +300,7 @@ public final class CastingMember {
      */
     private boolean yieldsToConnectedPeer() {
         return record.arbiter() == Arbiter.SHARE
-                && facts.gatewaySince().isEmpty()
+                && facts.gateway().isEmpty()
                 && peer.hadGateway()
                 && !peer.isWithdrawn(facts.now())
                 && (failedWithoutGateway
@@ -306,8 +310,9 @@ public final class CastingMember {
 
     /** Nobody is fenced for a silence during which this node had lost its gateway. */
     private Duration waited() {
-        return facts.gatewaySince()
-                .filter(since -> record.arbiter() == Arbiter.FENCE)
+        return facts.gateway()
+                .filter(answers -> record.arbiter() == Arbiter.FENCE)
+                .map(AnswerStreak::first)
                 .map(facts.now()::since)
                 .filter(connected -> connected.compareTo(absence()) < 0)
                 .orElseGet(this::absence);
@@ -325,14 +330,7 @@ public final class CastingMember {
             return false;
         }
         return configured == Arbiter.SHARE
-                || facts.gatewaySince()
-                        .filter(since -> rules.mayAsk(isUnbroken(since)))
-                        .isPresent();
-    }
-
-    /** A gap in the gateway's answers cannot hide a vote won by fencing: that ends this process. */
-    private boolean isUnbroken(Moment gatewaySince) {
-        return configured == Arbiter.FENCE ? peer.isUnbroken() : peer.isUnbroken(gatewaySince);
+                || (facts.gateway().isPresent() && rules.mayAsk(peer.isUnbroken()));
     }
 
     /** Takes an operator's order to take the vote; empty if it is accepted and not yet written. */

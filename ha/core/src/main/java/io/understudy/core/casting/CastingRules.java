@@ -35,6 +35,11 @@ class CastingRules {
         return unbroken;
     }
 
+    /** PROVEN_SILENCE. With the gateway, only a silence that a connected node has seen counts. */
+    boolean hasWaited(boolean proven) {
+        return proven;
+    }
+
     /** ONE_ATTEMPT. A node does not report itself ready while it may win the vote. */
     boolean isReady(boolean asking) {
         return !asking;

@@ -19,6 +19,12 @@ final class PeerTracker {
     /** After a pause of this node, the other one gets this long to be heard. */
     private static final Duration AFTER_PAUSE = Duration.ofMillis(300);
 
+    /** The last answer of the gateway is up to one probe interval older than a pause. */
+    private static final Duration PROBE_PHASE = Duration.ofMillis(150);
+
+    /** During a longer interruption the other host may have booted, and got an operator's order. */
+    private static final Duration SILENCE_OUTLASTS = Duration.ofMinutes(1);
+
     private Optional<CastingStatus> status = Optional.empty();
     private Optional<Moment> readyAt = Optional.empty();
     private Optional<Moment> withdrawnSince = Optional.empty();
@@ -26,7 +32,10 @@ final class PeerTracker {
     private Moment heardAt;
     private Moment observedAt;
     private Moment resumedAt;
+    private Moment brokenUntil;
+    private Moment gatewayAt;
     private Moment recordChangedAt;
+    private boolean provenSilence;
     private boolean everHeard;
     private boolean hadGateway = true;
 
@@ -35,23 +44,62 @@ final class PeerTracker {
         heardAt = started;
         observedAt = started;
         resumedAt = started;
+        brokenUntil = started;
+        gatewayAt = started.minus(SILENCE_OUTLASTS);
         recordChangedAt = started;
     }
 
     void observe(CastingFacts facts, Arbiter arbiter, boolean keeper) {
-        if (facts.now().since(observedAt).compareTo(arbiter.longestPause()) > 0) {
-            resumedAt = facts.now();
-        }
+        Duration pause = facts.now().since(observedAt);
         observedAt = facts.now();
+        if (pause.compareTo(
+                        arbiter == Arbiter.FENCE ? arbiter.longestPause(keeper) : AnswerStreak.GAP)
+                > 0) {
+            resumed(observedAt, pause, arbiter.longestPause(keeper));
+        }
         facts.lastBeat().ifPresent(this::heard);
         if (!keeper && heardAt.isAfter(statusAt.plus(CALLS_LOST))) {
             readyAt = Optional.empty();
         }
+        // A gap in the gateway's answers cannot hide a vote won by fencing: that ends this process.
+        if (arbiter == Arbiter.GATEWAY) {
+            facts.gateway().ifPresent(answers -> observeGateway(answers, facts, keeper));
+        }
+    }
+
+    private void observeGateway(AnswerStreak answers, CastingFacts facts, boolean keeper) {
+        if (answers.first().isAfter(gatewayAt)) {
+            resumed(
+                    answers.first(),
+                    answers.first().since(gatewayAt),
+                    Arbiter.GATEWAY.longestPause(keeper).plus(PROBE_PHASE));
+        }
+        gatewayAt = answers.last();
+        Duration wanted =
+                keeper
+                        ? Arbiter.GATEWAY.keeperDelay()
+                        : Arbiter.GATEWAY.otherDelay(facts.fenceTime());
+        provenSilence |=
+                isUnbroken()
+                        && !gatewayAt.isBefore(heardAt.plus(wanted))
+                        && !gatewayAt.isBefore(resumedAt.plus(wanted));
+    }
+
+    /** Notes the end of a pause, or of a gap in the gateway's answers. */
+    private void resumed(Moment at, Duration gap, Duration tolerated) {
+        resumedAt = at.isAfter(resumedAt) ? at : resumedAt;
+        if (gap.compareTo(tolerated) > 0) {
+            brokenUntil = resumedAt;
+        }
+        provenSilence &= gap.compareTo(SILENCE_OUTLASTS) <= 0;
     }
 
     void heard(Moment at) {
         everHeard = true;
-        heardAt = at.isAfter(heardAt) ? at : heardAt;
+        if (at.isAfter(heardAt)) {
+            heardAt = at;
+            provenSilence = false;
+        }
     }
 
     /** Ignores the answer to a request from before this node's record changed. */
@@ -80,6 +128,7 @@ final class PeerTracker {
         withdrawnSince = Optional.empty();
         readyAt = ready ? Optional.of(now) : Optional.empty();
         recordChangedAt = now;
+        provenSilence = false;
     }
 
     Optional<CastingStatus> status(Moment now) {
@@ -97,14 +146,23 @@ final class PeerTracker {
         return status(now).filter(CastingStatus::withdrawn).isPresent();
     }
 
-    /** Returns whether this node has run without a pause since it last found the other ready. */
+    /** Returns whether the other node cannot have won the vote since it was last found ready. */
     boolean isUnbroken() {
-        return readyAt.filter(at -> !at.isBefore(resumedAt)).isPresent();
+        return provenSilence || readyAt.filter(at -> !at.isBefore(brokenUntil)).isPresent();
     }
 
-    /** Returns whether this node has also had its gateway since then. */
-    boolean isUnbroken(Moment gatewaySince) {
-        return isUnbroken() && !readyAt.orElseThrow().isBefore(gatewaySince);
+    /**
+     * Returns whether this node, running and connected, has heard nothing for longer than the other
+     * node may be interrupted. That node then cannot ask until the two have talked again.
+     */
+    boolean hasProvenSilence() {
+        return provenSilence;
+    }
+
+    /** Returns whether its absence is longer than its silence, with no interruption here. */
+    boolean isAbsentThoughHeard(Moment now, boolean keeper) {
+        return absence(now, keeper).compareTo(now.since(heardAt)) > 0
+                && readyAt.filter(at -> !at.isBefore(resumedAt)).isPresent();
     }
 
     /** Returns whether the other node had its gateway when it last answered. */

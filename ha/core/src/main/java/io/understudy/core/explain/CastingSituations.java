@@ -81,7 +81,10 @@ final class CastingSituations {
         if (!casting.together()) {
             return problemOr(o, "why.vote-elsewhere");
         }
-        return needsOperator(o) ? "why.needs-operator" : problemOr(o, "why.peer-may-be-ahead");
+        if (needsOperator(o)) {
+            return "why.needs-operator";
+        }
+        return problemOr(o, casting.mayAsk() ? "why.peer-may-be-ahead" : "why.interrupted");
     }
 
     static String whileWaiting(Observed o) {

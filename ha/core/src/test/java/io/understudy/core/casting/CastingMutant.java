@@ -62,6 +62,13 @@ public enum CastingMutant {
                     return true;
                 }
             }),
+    PROVEN_SILENCE(
+            new CastingRules() {
+                @Override
+                boolean hasWaited(boolean proven) {
+                    return true;
+                }
+            }),
     ONE_ATTEMPT(
             new CastingRules() {
                 @Override

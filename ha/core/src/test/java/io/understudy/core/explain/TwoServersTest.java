@@ -168,7 +168,7 @@ class TwoServersTest {
     @CsvSource({
         "OUT, SHARE, false, , why.vote-elsewhere",
         "TOGETHER, OPERATOR, false, , why.needs-operator",
-        "TOGETHER, GATEWAY, false, , why.peer-may-be-ahead",
+        "TOGETHER, GATEWAY, false, , why.interrupted",
         "TOGETHER, SHARE, true, The share hangs., casting.problem"
     })
     void aWaitingNodeSaysWhyAndHowToContinue(

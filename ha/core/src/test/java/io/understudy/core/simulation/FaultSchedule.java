@@ -378,6 +378,27 @@ final class FaultSchedule {
         }
     }
 
+    /** Takes a member away for good, pauses a survivor, and returns when that pause ends. */
+    Duration loseForGood() {
+        SimNode lost = either();
+        switch (world.random.nextInt(3)) {
+            case 0 -> powerOff(lost);
+            case 1 -> killNode(lost);
+            default -> killVoter(sim.witness);
+        }
+        SimNode survivor = sim.peerOf(lost);
+        Duration begin = world.between(0, 2_000);
+        Duration lasts = world.between(100, 5_000);
+        if (sim.guarded) {
+            during(
+                    world.now() + begin.toNanos(),
+                    lasts,
+                    () -> freeze(survivor),
+                    survivor::unfreezeIfFrozen);
+        }
+        return begin.plus(lasts);
+    }
+
     /** Ends whatever is still wrong: all run, all links are open, nothing fails any more. */
     void mend() {
         world.tell("faults end");

@@ -160,6 +160,40 @@ final class PairFaults {
         }
     }
 
+    /** Injects a fault that is never repaired, and returns the node that it takes away. */
+    PairNode loseForGood() {
+        keptOff = true;
+        PairNode node = either();
+        if (sim.scenario == Scenario.OPERATOR && node.casting.record.keeper().equals(node.id)) {
+            // Without the keeper an operator is needed.
+            node = node.peer();
+        }
+        sim.world.tell(node.name + " is lost for good");
+        switch (sim.world.random.nextInt(3)) {
+            case 0 -> node.kill(true);
+            case 1 -> node.hung = true;
+            default -> node.kill(false);
+        }
+        return node;
+    }
+
+    /**
+     * Interrupts a survivor: briefly at any time, or for long once it has seen the silence.
+     *
+     * @return when the interruption ends
+     */
+    Duration interrupt(PairNode node) {
+        World world = sim.world;
+        boolean brief = sim.scenario == Scenario.FENCE || world.chance(0.6);
+        Duration begin = brief ? world.between(0, 3_000) : world.between(2_000, 4_000);
+        Duration end = begin.plus(brief ? world.between(0, 690) : world.between(700, 20_000));
+        boolean pauses = brief || sim.scenario != Scenario.GATEWAY || world.chance(0.5);
+        world.tell((pauses ? "pause" : "cable") + " at " + node.name + " " + begin + " to " + end);
+        world.after(begin, pauses ? () -> node.hung = true : () -> node.unplugged = true);
+        world.after(end, pauses ? node::resume : () -> node.unplugged = false);
+        return end;
+    }
+
     void fence(PairNode node) {
         node.kill(true);
         if (!keptOff) {

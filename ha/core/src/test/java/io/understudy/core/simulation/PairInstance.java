@@ -349,6 +349,13 @@ final class PairInstance {
         return ledger.peek().filter(entry -> !entry.mayServe(node.id, hasData())).isEmpty();
     }
 
+    /** The database of a standby whose server process hangs goes on streaming. */
+    boolean acknowledgesWrites() {
+        return serving
+                && mayServe()
+                && (!hasData() || mode == ReplicationMode.ASYNCHRONOUS || replicate());
+    }
+
     boolean isRedundant() {
         return serving
                 && mayServe()

@@ -1,5 +1,6 @@
 package io.understudy.core.simulation;
 
+import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.CastingFacts;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
@@ -22,7 +23,6 @@ import java.util.function.Supplier;
 final class PairNode extends SimHost {
 
     private static final Duration SILENCE = Duration.ofMillis(800);
-    private static final Duration GATEWAY_GAP = Duration.ofMillis(600);
 
     final PairSimulation sim;
     final NodeName id;
@@ -42,8 +42,7 @@ final class PairNode extends SimHost {
     private boolean mainLost;
     private Moment beatAt;
     private Moment mainBeatAt;
-    private Moment gatewayAt;
-    private Moment gatewaySince;
+    private Optional<AnswerStreak> gateway;
 
     PairNode(PairSimulation sim, NodeName id) {
         super(sim.world, id.value());
@@ -72,7 +71,7 @@ final class PairNode extends SimHost {
         contact = Contact.SILENT;
         mainLost = false;
         mainBeatAt = now().minus(SILENCE);
-        gatewayAt = now().minus(GATEWAY_GAP);
+        gateway = Optional.empty();
         member =
                 new LeaseMember(
                         id,
@@ -85,6 +84,7 @@ final class PairNode extends SimHost {
         instances.forEach(PairInstance::start);
         casting.start();
         every(Duration.ofMillis(100), this::beat);
+        after(world.between(0, 200), () -> every(Duration.ofMillis(200), this::probeGateway));
     }
 
     /** Ends the server and its children; without power, the launcher too. */
@@ -152,11 +152,13 @@ final class PairNode extends SimHost {
         }
     }
 
-    private void beat() {
+    private void probeGateway() {
         if (!unplugged && !gatewayLost) {
-            gatewaySince = gateway().orElse(now());
-            gatewayAt = now();
+            gateway = Optional.of(gateway.orElse(new AnswerStreak(now(), now())).answered(now()));
         }
+    }
+
+    private void beat() {
         if (reaches() && peer().reaches()) {
             boolean main = reachesByMain() && peer().reachesByMain();
             long born = boot;
@@ -195,17 +197,11 @@ final class PairNode extends SimHost {
         }
     }
 
-    private Optional<Moment> gateway() {
-        return now().isBefore(gatewayAt.plus(GATEWAY_GAP))
-                ? Optional.of(gatewaySince)
-                : Optional.empty();
-    }
-
     CastingFacts facts() {
         boolean heard = contact == Contact.HEARD;
         return new CastingFacts(
                 now(),
-                gateway(),
+                gateway.filter(answers -> answers.lastsUntil(now())),
                 heard ? Optional.of(beatAt) : Optional.empty(),
                 mainLost,
                 member.summary(peer().id, now()),

@@ -110,6 +110,24 @@ final class PairSimulation {
         pass(faults.plan());
         faults.end();
         settle();
+        if (world.chance(0.4)) {
+            loseANodeForGood();
+        }
+    }
+
+    /** Progress must not depend on a repair. */
+    private void loseANodeForGood() {
+        pass(world.between(2_000, 3_000));
+        settle();
+        PairNode survivor = faults.loseForGood().peer();
+        BooleanSupplier serves =
+                () -> survivor.instances.stream().allMatch(PairInstance::acknowledgesWrites);
+        pass(faults.interrupt(survivor));
+        passUntil(serves, SETTLE_LIMIT);
+        if (!serves.getAsBoolean()) {
+            throw new Checks.Violation("the survivor does not serve: " + survivor);
+        }
+        survivor.instances.forEach(PairInstance::checkComplete);
     }
 
     void start() {

@@ -138,6 +138,65 @@ class PairSimulationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "false, 300, 700",
+        "true, 300, 700",
+        "true, 0, 1200",
+        "false, 1900, 30000",
+        "true, 1300, 30000"
+    })
+    void aSurvivorThatPausesTakesTheGatewayVote(boolean wasActive, int afterMillis, int millis) {
+        for (long seed = 1; seed <= 20; seed++) {
+            PairSimulation sim = settled(seed, Scenario.GATEWAY);
+            PairNode survivor = pauseSurvivor(sim, wasActive, afterMillis, millis);
+            assertTrue(
+                    survivor.instances.stream().allMatch(PairInstance::acknowledgesWrites),
+                    "seed " + seed + ": " + survivor);
+            survivor.instances.forEach(PairInstance::checkComplete);
+        }
+    }
+
+    /** The other node may have served alone during the pause, or by an order after a reboot. */
+    @ParameterizedTest
+    @CsvSource({"false, 300, 1000", "true, 300, 1600", "false, 1900, 61000"})
+    void aSurvivorThatPausesForLongerWaits(boolean wasActive, int afterMillis, int millis) {
+        for (long seed = 1; seed <= 6; seed++) {
+            PairSimulation sim = settled(seed, Scenario.GATEWAY);
+            // With an instance of its own, beta would ask before the last case's pause.
+            if (!sim.beta.instances.get(1).serving) {
+                PairNode survivor = pauseSurvivor(sim, wasActive, afterMillis, millis);
+                assertEquals(CastingRole.TOGETHER, survivor.casting.record.role(), "seed " + seed);
+            }
+        }
+    }
+
+    private static PairNode pauseSurvivor(
+            PairSimulation sim, boolean wasActive, int afterMillis, int millis) {
+        PairNode survivor = wasActive ? sim.alpha : sim.beta;
+        survivor.peer().kill(true);
+        sim.pass(Duration.ofMillis(afterMillis));
+        survivor.hung = true;
+        sim.pass(Duration.ofMillis(millis));
+        survivor.resume();
+        sim.pass(sim.timers.lease().multipliedBy(2).plusSeconds(2));
+        return survivor;
+    }
+
+    @Test
+    void aKeeperThatLosesItsCableWhileTheOtherNodePausesDoesNotTakeTheVote() {
+        assertOnlyTheMutantDoesHarm(
+                CastingMutant.PROVEN_SILENCE,
+                Scenario.GATEWAY,
+                sim -> {
+                    sim.pass(Duration.ofSeconds(1));
+                    sim.beta.hung = true;
+                    sim.pass(Duration.ofMillis(550));
+                    sim.alpha.unplugged = true;
+                    sim.beta.resume();
+                });
+    }
+
+    @ParameterizedTest
     @CsvSource({"GATEWAY, false", "GATEWAY, true", "SHARE, false", "SHARE, true", "FENCE, true"})
     void anActiveNodeWhoseDiskFailsForGoodIsReplaced(Scenario scenario, boolean hangs) {
         for (long seed = 1; seed <= 30; seed++) {

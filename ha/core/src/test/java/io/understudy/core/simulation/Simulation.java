@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * One run: two nodes, a witness, their votes, a ledger, a replicated database, clients; faults by
@@ -302,6 +303,35 @@ public final class Simulation {
         faultsEnded = true;
         schedule.mend();
         return settle(faultsEnd);
+    }
+
+    /** After a run: one member never returns, and a node must still acknowledge writes. */
+    void loseAMemberForGood() {
+        if (!automatic || data == Settings.Data.WAIT || other.isPresent()) {
+            return;
+        }
+        pass(Duration.ofSeconds(5));
+        if (!checks.settled()) {
+            // An automatic failback is under way.
+            return;
+        }
+        pass(schedule.loseForGood());
+        int before = checks.acknowledged.size();
+        for (long second = 0; second < SETTLE_BOUND.toSeconds(); second++) {
+            pass(Duration.ofSeconds(1));
+            boolean serves =
+                    Stream.of(alpha, beta)
+                            .anyMatch(
+                                    node ->
+                                            node.running
+                                                    && node.servicesUp
+                                                    && node.situation.phase() == Phase.ACTIVE);
+            if (serves && (!data.present() || checks.acknowledged.size() > before)) {
+                return;
+            }
+        }
+        throw new Checks.Violation(
+                "nobody serves: alpha " + state(alpha) + "; beta " + state(beta));
     }
 
     /** Starts every member. */

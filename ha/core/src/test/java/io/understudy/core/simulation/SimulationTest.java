@@ -43,8 +43,7 @@ class SimulationTest {
                 .forEach(
                         seed -> {
                             try {
-                                Simulation.Result r =
-                                        new Simulation(seed, Mutant.NONE, false).run();
+                                Simulation.Result r = run(new Simulation(seed, Mutant.NONE, false));
                                 followedWhileHeld.addAndGet(r.followedWhileHeld());
                                 wentOn.addAndGet(r.wentOn());
                                 synchronized (longest) {
@@ -131,10 +130,18 @@ class SimulationTest {
         assertEquals(first, new Simulation(42, Mutant.NONE, false).run());
     }
 
+    private static Simulation.Result run(Simulation simulation) {
+        Simulation.Result result = simulation.run();
+        if (simulation.seed % 3 == 0) {
+            simulation.loseAMemberForGood();
+        }
+        return result;
+    }
+
     private static void replay(long seed, Mutant mutant) {
         Simulation simulation = new Simulation(seed, mutant, true);
         try {
-            simulation.run();
+            run(simulation);
         } finally {
             simulation.world.story().forEach(System.out::println);
         }

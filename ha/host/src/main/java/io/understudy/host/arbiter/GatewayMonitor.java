@@ -1,5 +1,6 @@
 package io.understudy.host.arbiter;
 
+import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
 import io.understudy.host.process.PhrasedException;
@@ -32,9 +33,9 @@ public final class GatewayMonitor implements AutoCloseable {
         thread.start();
     }
 
-    /** Returns since when the gateway has answered without a gap; empty while it is lost. */
-    public Optional<Moment> since() {
-        return streak.flatMap(one -> one.since(new Moment(System.nanoTime())));
+    /** Returns the gateway's present run of answers; empty while it is lost. */
+    public Optional<AnswerStreak> answers() {
+        return streak.filter(one -> one.lastsUntil(new Moment(System.nanoTime())));
     }
 
     /** Returns whether a gateway has ever answered this monitor. */
@@ -49,7 +50,7 @@ public final class GatewayMonitor implements AutoCloseable {
 
     /** Returns why the gateway is lost. */
     public Optional<Phrase> problem() {
-        return since().isPresent() ? Optional.empty() : failure;
+        return answers().isPresent() ? Optional.empty() : failure;
     }
 
     private void run() {

@@ -42,7 +42,7 @@ final class GatewayMain {
                 MONITORS.computeIfAbsent(
                         words[1], name -> new GatewayMonitor(configured, own, List.of(own)));
         if (words[0].equals("answers")) {
-            return monitor.since().isPresent();
+            return monitor.answers().isPresent();
         }
         return AddressProbe.peerAnswers(
                 List.of(VirtualAddress.parse(words[2] + " dev eth0").orElseThrow()),

@@ -28,7 +28,7 @@ final class GatewayPolicy implements ArbiterPolicy {
         if (AddressProbe.peerAnswers(addresses.get(), peerMacs, gateway.mac())) {
             return ArbiterAnswer.PEER_SERVES;
         }
-        return gateway.since().isPresent() ? ArbiterAnswer.GRANTED : ArbiterAnswer.UNAVAILABLE;
+        return gateway.answers().isPresent() ? ArbiterAnswer.GRANTED : ArbiterAnswer.UNAVAILABLE;
     }
 
     @Override

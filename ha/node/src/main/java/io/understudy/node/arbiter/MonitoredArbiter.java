@@ -1,6 +1,7 @@
 package io.understudy.node.arbiter;
 
 import io.understudy.cluster.casting.Arbitration;
+import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
@@ -57,8 +58,8 @@ final class MonitoredArbiter implements Arbitration {
     }
 
     @Override
-    public Optional<Moment> gatewaySince() {
-        return watchesGateway() ? gateway.since() : Optional.of(longAgo);
+    public Optional<AnswerStreak> gateway() {
+        return watchesGateway() ? gateway.answers() : Optional.of(new AnswerStreak(longAgo, now()));
     }
 
     private boolean watchesGateway() {

@@ -1,9 +1,10 @@
-package io.understudy.host.arbiter;
+package io.understudy.core.casting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.time.Moment;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AnswerStreakTest {
@@ -14,8 +15,9 @@ class AnswerStreakTest {
     @Test
     void gapOf600MillisecondsEndsTheStreakEvenIfNobodyLooked() {
         AnswerStreak streak = new AnswerStreak(at(0), at(0)).answered(at(599));
-        assertEquals(Optional.of(at(0)), streak.since(at(1198)));
-        assertEquals(Optional.empty(), streak.since(at(1199)));
-        assertEquals(Optional.of(at(1199)), streak.answered(at(1199)).since(at(1200)));
+        assertEquals(at(0), streak.first());
+        assertTrue(streak.lastsUntil(at(1198)));
+        assertFalse(streak.lastsUntil(at(1199)));
+        assertEquals(at(1199), streak.answered(at(1199)).first());
     }
 }
