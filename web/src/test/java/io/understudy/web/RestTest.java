@@ -492,6 +492,8 @@ class RestTest {
         assertEquals(202, server.post("/node/stop", "{}").statusCode());
         assertTrue(server.node.stops.get(0).startsWith("true operator from 127."));
         assertTrue(server.node.stops.get(1).startsWith("false operator"));
+        assertEquals(202, server.post("/node/stop?shutdown=true", "{}").statusCode());
+        assertTrue(server.node.stops.get(2).startsWith("shutdown operator"));
     }
 
     @Test

@@ -36,6 +36,7 @@ final class BootedHost implements AutoCloseable {
     private final Path directory;
     private final LoopDisk data;
     private Optional<SystemdHost> running = Optional.empty();
+    private String shutdownOutput = "";
 
     private BootedHost(String name, Lab lab, Path directory, LoopDisk data) {
         this.name = name;
@@ -111,12 +112,27 @@ final class BootedHost implements AutoCloseable {
 
     /** Types {@code reboot}, and returns once the network is up again. */
     void reboot() throws IOException {
-        SystemdHost system = system();
-        // The shutdown may end the command before it has an exit code of its own.
-        Command asked = system.type("reboot");
-        Await.until(name + " has shut down", LIMIT, asked::output, () -> !system.isRunning());
-        switchOff();
+        beginShutdown("reboot");
+        awaitShutdown();
         powerOn();
+    }
+
+    /** Types {@code poweroff}, and returns at once. */
+    void beginShutdown() {
+        beginShutdown("poweroff");
+    }
+
+    /** The shutdown may end the command before it has an exit code of its own. */
+    private void beginShutdown(String command) {
+        shutdownOutput = system().type(command).output();
+    }
+
+    /** Waits for the end of a shutdown that has begun. */
+    void awaitShutdown() throws IOException {
+        SystemdHost system = system();
+        Await.until(
+                name + " has shut down", LIMIT, () -> shutdownOutput, () -> !system.isRunning());
+        switchOff();
     }
 
     /** Cuts the power: the peer sees only silence, and the data disk loses unsynced writes. */

@@ -19,13 +19,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Reboots and disk faults on the hosts of the quick start, under write load. */
+/** Disk faults on the hosts of the quick start, under write load. */
 @Tag("system")
 @Tag("slow")
 @Order(16)
 class HostMaintenanceIT {
 
-    private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
     private static final String WRITE =
             "dd if=/dev/zero of=/var/lib/understudy/probe bs=1M count=32";
 
@@ -64,29 +63,6 @@ class HostMaintenanceIT {
     void thePairRecoversByItselfWithEveryRow() throws IOException {
         site.awaitRedundancy();
         load.assertNothingLost();
-    }
-
-    @Test
-    void noLoginFailsWhileTheStandbyReboots() throws IOException {
-        RadiusLogins logins = RadiusLogins.start(site.pair());
-
-        reboot(standby);
-
-        assertEquals(active, site.awaitRedundancy());
-        logins.assertAllAccepted("a reboot of the standby", Duration.ofSeconds(1));
-    }
-
-    @Test
-    void serviceResumesAfterTheActiveHostReboots() throws IOException {
-        long began = System.nanoTime();
-
-        reboot(active);
-
-        load.assertNothingLost();
-        Timing.record(
-                "no write during a reboot of the active host",
-                load.outageSince(began),
-                Duration.ofSeconds(1));
     }
 
     @Test
@@ -161,11 +137,5 @@ class HostMaintenanceIT {
         load.assertNothingLost();
         host.powerOn();
         assertEquals(standby, site.awaitRedundancy());
-    }
-
-    private static void reboot(String node) throws IOException {
-        String before = hosts.type(node, BOOT_ID);
-        hosts.server(node).reboot();
-        assertNotEquals(before, hosts.type(node, BOOT_ID));
     }
 }

@@ -14,11 +14,13 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
@@ -79,13 +81,24 @@ public class NodeResource {
             summary = "Start a graceful stop of this node",
             description =
                     "Its instances are parked, or handed over with `handOver`. The node"
-                            + " stays stopped until it is started on its host.")
+                            + " stays stopped until it is started on its host. The launcher sets"
+                            + " `shutdown` when the host shuts down: groups with automatic failover"
+                            + " are then handed over if possible, and nothing cancels the stop.")
     @RequestBody(required = false)
     @APIResponse(responseCode = "202", description = "Started")
-    public Response stop(StopRequest body, @Context SecurityContext caller)
+    public Response stop(
+            StopRequest body,
+            @Parameter(description = "true: the host shuts down") @QueryParam("shutdown")
+                    boolean shutdown,
+            @Context SecurityContext caller)
             throws RefusedException {
         boolean handOver = body != null && Boolean.TRUE.equals(body.handOver());
-        source.node().actions().stopNode(handOver, caller.getUserPrincipal().getName());
+        String by = caller.getUserPrincipal().getName();
+        if (shutdown) {
+            source.node().actions().stopForShutdown(by);
+        } else {
+            source.node().actions().stopNode(handOver, by);
+        }
         return Response.accepted().build();
     }
 }

@@ -4123,7 +4123,7 @@ paths:
       - "node"
       operationId: "nodeStop"
       summary: "Start a graceful stop of this node"
-      description: "Its instances are parked, or handed over with `handOver`. The node stays stopped until it is started on its host."
+      description: "Its instances are parked, or handed over with `handOver`. The node stays stopped until it is started on its host. The launcher sets `shutdown` when the host shuts down: groups with automatic failover are then handed over if possible, and nothing cancels the stop."
       x-permission: "node.stop"
       requestBody:
         required: false
@@ -4131,6 +4131,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/StopRequest"
+      parameters:
+      - name: "shutdown"
+        in: "query"
+        description: "true: the host shuts down"
+        schema:
+          type: "boolean"
       responses:
         "202":
           description: "Started"

@@ -538,6 +538,11 @@ public final class RememberingNode
         stops.add(handOver + " " + by);
     }
 
+    @Override
+    public void stopForShutdown(String by) {
+        stops.add("shutdown " + by);
+    }
+
     public final List<SetAsideView.SetAsideCopy> setAside = new CopyOnWriteArrayList<>();
 
     @Override

@@ -27,7 +27,7 @@ final class Active {
         if (t.s.stopAfterwards) {
             t.s.planned = Optional.empty();
             if (t.stepIdle() && t.ledgerIdle()) {
-                Deactivation.begin(t, t.self(), Reason.GRACEFUL_SHUTDOWN, true);
+                Deactivation.stop(t);
             }
             return;
         }

@@ -52,16 +52,31 @@ final class Deactivation {
     /** The node is to stop: hand over if asked and possible, else park. */
     static void asked(Turn t, Event.Stop stop) {
         t.s.stopAfterwards = true;
+        t.s.handOverAtStop = stop.handOver();
         CatchUp.abandon(t);
-        boolean move = stop.handOver() && !Holding.handsOff(t) && Active.refusal(t).isEmpty();
-        if (move && t.stepIdle() && t.ledgerIdle()) {
-            t.s.leaseDue = Moment.earlier(t.s.leaseDue, t.now);
-            if (t.settings.lastCopy()) {
-                PlannedMove.stopServices(t, Reason.PEER_REBOOT);
-            } else {
-                begin(t, t.peer(), Reason.PEER_REBOOT, false);
-            }
+        if (t.stepIdle() && t.ledgerIdle()) {
+            handOverIfPossible(t);
         }
+    }
+
+    /** Begins the stop of an active instance. No step and no ledger call may be open. */
+    static void stop(Turn t) {
+        if (!handOverIfPossible(t)) {
+            begin(t, t.self(), Reason.GRACEFUL_SHUTDOWN, true);
+        }
+    }
+
+    private static boolean handOverIfPossible(Turn t) {
+        if (!t.s.handOverAtStop || Holding.handsOff(t) || Active.refusal(t).isPresent()) {
+            return false;
+        }
+        t.s.leaseDue = Moment.earlier(t.s.leaseDue, t.now);
+        if (t.settings.lastCopy()) {
+            PlannedMove.stopServices(t, Reason.PEER_REBOOT);
+        } else {
+            begin(t, t.peer(), Reason.PEER_REBOOT, false);
+        }
+        return true;
     }
 
     /** The database did not start: give the turn away. */

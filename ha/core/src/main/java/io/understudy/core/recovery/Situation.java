@@ -115,6 +115,7 @@ public final class Situation implements Cloneable {
     Optional<Move> move = Optional.empty();
     Stage stage = Stage.RECORD;
     boolean stopAfterwards;
+    boolean handOverAtStop;
     Optional<Request> request = Optional.empty();
     Optional<Moment> failedHere = Optional.empty();
     Optional<Reason> degraded = Optional.empty();

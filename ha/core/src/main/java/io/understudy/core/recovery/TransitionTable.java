@@ -305,7 +305,8 @@ final class TransitionTable {
                 "stop when the current operation has finished",
                 (t, e) -> {
                     t.s.stopAfterwards = true;
-                    if (!((Event.Stop) e).handOver()) {
+                    t.s.handOverAtStop = ((Event.Stop) e).handOver();
+                    if (!t.s.handOverAtStop) {
                         PlannedMove.abandon(t);
                     }
                 });

@@ -259,7 +259,7 @@ class NightShiftTest {
     }
 
     @Test
-    void theActiveHostIsRebooted() {
+    void theActiveNodeIsStoppedWithoutAHandover() {
         DrivenPair beta =
                 DrivenPair.node(BETA, true, false).watching(null, entry(ALPHA, true, ALPHA, BETA));
         Seen seen = Seen.nobody().from("beta").lost("alpha", "GONE").parked().offering("FAILOVER");
@@ -267,13 +267,13 @@ class NightShiftTest {
                 seen.headline(NO_AGES, silent("alpha"), part(beta.contact(Contact.GONE))),
                 """
                 nms is DOWN: alpha was shut down without a handover.
-                A planned shutdown does not trigger an automatic failover.
+                A stop without a handover does not trigger an automatic failover.
                 It starts automatically when alpha is back. To run it on beta until then, fail over.
                 [FAILOVER]
                 """,
                 """
                 nms 已中断：alpha 已关闭，且未进行切换。
-                计划内关机不会触发自动故障转移。
+                不移交的停止不会触发自动故障转移。
                 alpha 启动后它会自动恢复。若要在此期间由 beta 提供服务，请执行故障转移。
                 [FAILOVER]
                 """);

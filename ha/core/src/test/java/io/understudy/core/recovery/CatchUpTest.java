@@ -146,6 +146,24 @@ class CatchUpTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, beta", "false, alpha"})
+    void aStopThatMeetsARunningStepEndsAsItWasLastAsked(boolean handOver, String assigned) {
+        Bench b = serving(ALPHA, Settings.Data.CONTINUE, false, true);
+        b.slow = Optional.of(Step.LAST_COPY_CHECK);
+        b.ask(OperatorAction.SWITCHOVER);
+        b.advance(MOMENT);
+        b.post(new Event.Stop(true));
+        b.post(new Event.Stop(handOver));
+        assertEquals(Phase.ACTIVE, b.situation.phase());
+
+        b.endSlowStep();
+        b.advance(MOMENT);
+
+        assertEquals(Phase.STOPPED, b.situation.phase());
+        assertEquals(assigned, b.turn().assigned().value());
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "CONTINUE, false, AWAIT_APPLIED, FAILED",
         "CONTINUE, true, AWAIT_APPLIED, FAILED",

@@ -61,7 +61,8 @@ public final class Configured {
                 postgresqlDirectory,
                 PlainHttp.TOKEN,
                 Optional.empty(),
-                ProxySettings.NONE);
+                ProxySettings.NONE,
+                true);
     }
 
     /**

@@ -48,6 +48,22 @@ public final class OwnUnit {
         }
     }
 
+    /** Returns whether systemd is shutting this host down, or rebooting it. */
+    public static boolean isHostShuttingDown() {
+        try {
+            return Files.isDirectory(Path.of("/run/systemd/system"))
+                    && systemctl("show", "--property=SystemState").contains("SystemState=stopping");
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "systemd does not say whether the host shuts down ({0}), so nothing is handed over",
+                    e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
     /** Returns the innermost service in the lines of {@code /proc/self/cgroup}. */
     static Optional<String> unitIn(List<String> lines) {
         return lines.stream()

@@ -49,4 +49,7 @@ public interface Actions {
      * @throws RefusedException if it is not possible now; nothing was done
      */
     void stopNode(boolean handOver, String by);
+
+    /** Begins the stop for a shutdown of the host, which hands over whatever it can. */
+    void stopForShutdown(String by);
 }

@@ -226,6 +226,11 @@ public final class Requests implements Actions {
     }
 
     @Override
+    public void stopForShutdown(String by) {
+        recoveries.stopForShutdown(by);
+    }
+
+    @Override
     public SetAsideView setAsideCopies(InstanceName instance) throws RefusedException {
         return setAside.list(instance);
     }

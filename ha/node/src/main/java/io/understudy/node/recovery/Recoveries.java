@@ -476,6 +476,14 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         return stop(handOver, by, settings -> settings.lastCopy() || settings.catchUp());
     }
 
+    /**
+     * Stops for a shutdown of the host, which cannot be cancelled. An instance is handed over if
+     * its group fails over automatically, and is parked if that is not possible.
+     */
+    public void stopForShutdown(String by) {
+        stopNow(Settings::automaticFailover, by);
+    }
+
     private List<String> stop(boolean handOver, String by, Predicate<Settings> movesFirst) {
         List<String> ids = new ArrayList<>();
         List<CompletableFuture<Optional<Refusal>>> moves = new ArrayList<>();
@@ -494,13 +502,13 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                     }
                 });
         if (moves.isEmpty()) {
-            stopNow(handOver, by);
+            stopNow(settings -> handOver, by);
         } else {
             HandOver.mayStopAfter(moves)
                     .thenAcceptAsync(
                             mayStop -> {
                                 if (mayStop && !stoppingAll) {
-                                    stopNow(true, by);
+                                    stopNow(settings -> true, by);
                                 } else if (!stoppingAll) {
                                     around.happenings().alarm("NODE_STOP_CANCELLED", Map.of());
                                 }
@@ -510,13 +518,13 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         return ids;
     }
 
-    private void stopNow(boolean handOver, String by) {
+    private void stopNow(Predicate<Settings> handOver, String by) {
         stoppingAll = true;
         around.happenings().stopping(by);
         if (loops.isEmpty()) {
             around.whenStopped().run();
         }
-        loops.values().forEach(loop -> loop.post(new Event.Stop(handOver)));
+        loops.values().forEach(loop -> loop.post(new Event.Stop(handOver.test(loop.settings()))));
     }
 
     /** Returns whether nothing of any instance is left to stop. */

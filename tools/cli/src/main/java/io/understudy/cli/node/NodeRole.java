@@ -6,6 +6,7 @@ import io.understudy.core.config.parse.SavedText;
 import io.understudy.host.guard.Guard;
 import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.StopMarker;
+import io.understudy.host.systemd.OwnUnit;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,6 +42,11 @@ record NodeRole(
 
     /** A hand-over of a cold-standby instance includes a last copy of its databases. */
     static final Duration HAND_OVER_LIMIT = Duration.ofHours(1);
+
+    /** With the next limit and the server's exit, this fits into the unit's TimeoutStopSec. */
+    private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(90);
+
+    private static final Duration PARK_LIMIT = Duration.ofSeconds(15);
 
     private static final Duration IDLE_FOR = Duration.ofMillis(500);
 
@@ -178,28 +184,35 @@ record NodeRole(
             process.destroyForcibly();
             return;
         }
-        console.say(handOver ? "node.handing-over" : "node.stopping", setup.node().name());
-        if (askToStop()) {
-            awaitIdle(process);
+        boolean shutdown = setup.node().handsOverOnShutdown() && OwnUnit.isHostShuttingDown();
+        console.say(
+                handOver || shutdown ? "node.handing-over" : "node.stopping", setup.node().name());
+        if (shutdown && !handOver) {
+            // A stop without a handover ends a last copy that is still running.
+            if (askToStop("shutdown=true", true)
+                    && !awaitIdle(process, SHUTDOWN_LIMIT)
+                    && askToStop("handOver=false", false)) {
+                awaitIdle(process, PARK_LIMIT);
+            }
+        } else if (askToStop("handOver=" + handOver, handOver)) {
+            awaitIdle(process, handOver ? HAND_OVER_LIMIT : STOP_LIMIT);
         }
     }
 
-    private boolean askToStop() {
+    private boolean askToStop(String query, boolean moves) {
         try {
             String token =
                     new String(
                             SavedText.secret(Files.readAllBytes(data.tokenFile())),
                             StandardCharsets.ISO_8859_1);
             HttpRequest request =
-                    HttpRequest.newBuilder(
-                                    URI.create(
-                                            setup.url() + "/api/v1/node/stop?handOver=" + handOver))
+                    HttpRequest.newBuilder(URI.create(setup.url() + "/api/v1/node/stop?" + query))
                             .timeout(ASK_LIMIT)
                             .header("Authorization", "Bearer " + token)
                             .header("Content-Type", "application/json")
                             .POST(
                                     HttpRequest.BodyPublishers.ofString(
-                                            "{\"handOver\":" + handOver + "}"))
+                                            "{\"handOver\":" + moves + "}"))
                             .build();
             HttpResponse<String> answer =
                     HttpClient.newBuilder()
@@ -224,9 +237,9 @@ record NodeRole(
         return false;
     }
 
-    /** Stopping is over when nothing runs for an instance any more, or when the process ends. */
-    private void awaitIdle(Process process) {
-        long end = System.nanoTime() + (handOver ? HAND_OVER_LIMIT : STOP_LIMIT).toNanos();
+    /** Returns whether, within the limit, nothing runs for an instance or the process has ended. */
+    private boolean awaitIdle(Process process, Duration limit) {
+        long end = System.nanoTime() + limit.toNanos();
         long idleSince = 0;
         while (process.isAlive() && end - System.nanoTime() > 0) {
             long now = System.nanoTime();
@@ -235,9 +248,10 @@ record NodeRole(
             } else if (idleSince == 0) {
                 idleSince = now;
             } else if (now - idleSince > IDLE_FOR.toNanos()) {
-                return;
+                return true;
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
+        return !process.isAlive();
     }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param plainHttp who may do anything at {@code httpPort}
  * @param arbiter the settings of the casting vote; present exactly if there are two members
  * @param proxy the settings for a reverse proxy
+ * @param handsOverOnShutdown whether the instances move to the peer when the host shuts down
  */
 public record NodeConfiguration(
         NodeName name,
@@ -45,7 +46,8 @@ public record NodeConfiguration(
         Optional<String> postgresqlDirectory,
         PlainHttp plainHttp,
         Optional<ArbiterSettings> arbiter,
-        ProxySettings proxy) {
+        ProxySettings proxy,
+        boolean handsOverOnShutdown) {
 
     /** How many days events are kept unless the node file says otherwise. */
     public static final int EVENT_DAYS = 90;
@@ -78,7 +80,8 @@ public record NodeConfiguration(
                 postgresqlDirectory,
                 plainHttp,
                 settings,
-                proxy);
+                proxy,
+                handsOverOnShutdown);
     }
 
     /** Returns the other node of a pair that has an arbiter. */

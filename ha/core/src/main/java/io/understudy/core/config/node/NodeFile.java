@@ -35,6 +35,7 @@ public final class NodeFile {
     private static final int HIGHEST = 65535;
     private static final Phrase WRITE_PORT = Phrase.of("write-number", 1, HIGHEST);
     private static final String PLAIN = "http.plain";
+    private static final String ON_SHUTDOWN = "node.on-shutdown";
 
     /** The key that names a host's own PostgreSQL. */
     public static final String POSTGRESQL = "postgresql.directory";
@@ -47,6 +48,8 @@ public final class NodeFile {
         declareRequired("node.role", "", n -> ConfigSyntax.of(n.role()));
         declareRequired("node.address", "10.77.0.1", n -> n.address());
         or("node.direct-address", "", n -> n.directAddress().orElse(""));
+        // The default is not written, because earlier releases refuse the key.
+        or(ON_SHUTDOWN, "hand-over", n -> n.handsOverOnShutdown() ? "" : "stop");
         declareRequired("cluster.name", "campus", n -> n.clusterName());
         declareRequired("cluster.members", MemberList.EXAMPLE, MemberList::written);
         or("cluster.voters", "", MemberList::writtenVoters);
@@ -190,6 +193,15 @@ public final class NodeFile {
                     Phrase.of("same-as", direct.get(), "node.address"),
                     Phrase.of("write-cable-address"));
         }
+        Optional<Boolean> handsOver =
+                read(
+                        ON_SHUTDOWN,
+                        "no-shutdown-action",
+                        action ->
+                                Optional.of(action)
+                                        .filter(known -> known.matches("(?i)hand-over|stop"))
+                                        .map("hand-over"::equalsIgnoreCase),
+                        action -> Phrase.of("write-or", "hand-over", "stop"));
         Optional<String> clusterName =
                 read(
                         "cluster.name",
@@ -272,7 +284,8 @@ public final class NodeFile {
                         postgresql,
                         plain.orElseThrow(),
                         arbiter,
-                        proxy));
+                        proxy,
+                        handsOver.orElseThrow()));
     }
 
     /** The properties parser treats a trailing comment as part of the value. */

@@ -89,6 +89,7 @@ class NodeFileTest {
                 "https.port;8080;https.port",
                 "http.port;70000;http.port",
                 "http.plain;never;http.plain",
+                "node.on-shutdown;handover;node.on-shutdown",
                 "http.plain;loopback;http.plain",
                 "data.directory;' ';data.directory",
                 "events.keep-days;0;events.keep-days",

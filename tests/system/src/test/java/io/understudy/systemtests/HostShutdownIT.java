@@ -1,0 +1,170 @@
+package io.understudy.systemtests;
+
+import static io.understudy.systemtests.Layout.ALPHA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.understudy.testsupport.Timing;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Shuts down the hosts of the quick start under write load. A systemd unit is a second service. */
+@Tag("system")
+@Tag("slow")
+@Order(16)
+class HostShutdownIT {
+
+    private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
+
+    private static final String UNIT =
+            """
+            printf '[Service]\\nExecStart=/bin/sleep infinity\\n' > /etc/systemd/system/app.service
+            systemctl daemon-reload
+            """;
+
+    private static BareHosts hosts;
+    private static QuickStart site;
+    private static WriteLoad load;
+
+    private String active;
+    private String standby;
+
+    @BeforeAll
+    static void install() throws IOException, InterruptedException {
+        BareHosts.obstacle().ifPresent(Assumptions::abort);
+        hosts = BareHosts.bootTwoServers();
+        site = QuickStart.follow(hosts);
+        addTheUnit();
+        load = site.startWriting();
+    }
+
+    private static void addTheUnit() throws IOException {
+        Layout.NODES.forEach(node -> hosts.type(node, UNIT));
+        String file =
+                hosts.type(
+                        ALPHA,
+                        GuidePair.curl(ALPHA, "configuration") + " -H 'Accept: application/yaml'");
+        JsonNode group = new YAMLMapper().readTree(file);
+        ArrayNode services = group.withArray("/instances/0/services");
+        services.addObject().put("name", "app").put("kind", "systemd").put("unit", "app.service");
+        hosts.type(
+                ALPHA,
+                "cat > group.yaml <<'END'\n" + group + "\nEND\nunderstudy apply -f group.yaml");
+    }
+
+    @AfterAll
+    static void remove() throws IOException {
+        if (load != null) {
+            load.close();
+        }
+        if (hosts != null) {
+            hosts.close();
+        }
+    }
+
+    @BeforeEach
+    void findRoles() {
+        active = site.awaitRedundancy();
+        standby = Layout.other(active);
+        awaitUnitOn(active);
+        load.awaitWrites();
+    }
+
+    @AfterEach
+    void thePairRecoversByItselfWithEveryRow() throws IOException {
+        awaitUnitOn(site.awaitRedundancy());
+        load.assertNothingLost();
+    }
+
+    private static void awaitUnitOn(String node) {
+        site.pair().awaitOutput(node, "systemctl is-active app", "^active");
+    }
+
+    @Test
+    void noLoginFailsWhileTheStandbyReboots() throws IOException {
+        RadiusLogins logins = RadiusLogins.start(site.pair());
+        String before = hosts.type(standby, BOOT_ID);
+        hosts.server(standby).reboot();
+        assertNotEquals(before, hosts.type(standby, BOOT_ID));
+        assertEquals(active, site.awaitRedundancy());
+        logins.assertAllAccepted("a reboot of the standby", Duration.ofSeconds(1));
+    }
+
+    @Test
+    void theStandbyServesWhileTheActiveHostIsOff() throws IOException {
+        RadiusLogins logins = RadiusLogins.start(site.pair());
+        long began = System.nanoTime();
+        shutDown(List.of(active));
+
+        load.assertNothingLost();
+        awaitUnitOn(standby);
+        logins.assertAllAccepted("a shutdown of the active host", Duration.ofSeconds(1));
+        Timing.record(
+                "no write during a shutdown of the active host",
+                load.outageSince(began),
+                Duration.ofSeconds(1));
+        site.pair().awaitOutput(standby, "understudy status", "Peer Reboot");
+
+        powerOn(List.of(active));
+        assertEquals(standby, site.awaitRedundancy());
+    }
+
+    @Test
+    void bothHostsShutDownTogetherAndResumeAtBoot() throws IOException {
+        shutDown(List.of(active, standby));
+        powerOn(List.of(standby, active));
+    }
+
+    @Test
+    void theHostsShutDownOneAfterTheOtherAndResumeAtBoot() throws IOException {
+        shutDown(List.of(active));
+        shutDown(List.of(standby));
+        powerOn(List.of(active, standby));
+        assertEquals(standby, site.awaitRedundancy());
+    }
+
+    @Test
+    void withoutAStandbyTheInstanceStopsAndResumesAtBoot() throws IOException {
+        shutDown(List.of(standby));
+        shutDown(List.of(active));
+        powerOn(List.of(standby, active));
+        assertEquals(active, site.awaitRedundancy());
+    }
+
+    private static void shutDown(List<String> nodes) throws IOException {
+        long began = System.nanoTime();
+        nodes.forEach(node -> hosts.server(node).beginShutdown());
+        for (String node : nodes) {
+            hosts.server(node).awaitShutdown();
+        }
+        Timing.record(
+                "a shutdown of " + nodes.size() + " of 2 hosts",
+                Duration.ofNanos(System.nanoTime() - began),
+                Duration.ofSeconds(15));
+    }
+
+    /** The journal shows that the node ended by itself, before systemd lost patience. */
+    private static void powerOn(List<String> nodes) throws IOException {
+        for (String node : nodes) {
+            hosts.server(node).powerOn();
+            String journal = hosts.type(node, "journalctl --no-pager -u understudy-node");
+            assertTrue(
+                    journal.contains("understudy-node.service: Deactivated successfully"), journal);
+            assertFalse(journal.contains("timed out"), journal);
+        }
+    }
+}
