@@ -5,6 +5,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
+import io.understudy.core.text.Phrase;
 import io.understudy.ejb.services.GroupLayout.Deployment;
 import io.understudy.ejb.services.NodeStatus.ProcessStatus;
 import io.understudy.ejb.services.ServiceView.ServiceState;
@@ -168,12 +169,15 @@ final class ServiceSupervisor {
                 .orElseGet(() -> new ProcessStatus(ServiceState.STARTING, revision, "", false));
     }
 
-    private static ServiceState state(ServiceFacts facts) {
+    /** A standby's first replica may take longer than the start limit, and is no failure. */
+    static ServiceState state(ServiceFacts facts) {
+        boolean awaitsData =
+                facts.problem().orElse("").contains(Phrase.of("heard.health-no-data").toString());
         return switch (facts.condition()) {
             case RUNNING -> ServiceState.RUNNING;
             case STARTING -> ServiceState.STARTING;
             case STOPPED -> facts.byHand() ? ServiceState.FAILED : ServiceState.STARTING;
-            case DOWN, FAILED -> ServiceState.FAILED;
+            case DOWN, FAILED -> awaitsData ? ServiceState.STARTING : ServiceState.FAILED;
         };
     }
 

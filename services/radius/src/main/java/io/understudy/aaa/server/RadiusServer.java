@@ -142,7 +142,7 @@ public final class RadiusServer implements MonitoredService {
                 new Journal(PrivateFiles.directory(settings.data().resolve("journal")), JOURNAL);
         open.push(journal);
         Supplier<Set<InetAddress>> addresses = addresses(settings);
-        health = new RadiusHealth(settings, addresses, random);
+        health = new RadiusHealth(settings, addresses, random, System::nanoTime);
         Doors doors =
                 new Doors(
                         addresses,

@@ -70,6 +70,11 @@ final class StatusProbe {
         }
     }
 
+    /** Returns how many datagrams of devices the port has handled. */
+    long datagrams() {
+        return datagrams.get();
+    }
+
     /** Returns the problem, if there is one. A port that is flooded but working has none. */
     Optional<Health> check(Supplier<List<InetAddress>> targets) {
         long before = datagrams.get();

@@ -7,10 +7,18 @@ import io.understudy.part.health.Health;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +30,10 @@ class RadiusHealthTest {
     @TempDir private Path directory;
 
     private RadiusServer start(String active, int port) throws IOException {
+        return new RadiusServer(settings(active, port), Clock.systemUTC());
+    }
+
+    private RadiusSettings settings(String active, int port) throws IOException {
         Files.writeString(directory.resolve("policy.yaml"), "nas: []\n");
         Path state = Files.writeString(directory.resolve("state"), "UNDERSTUDY_ACTIVE=" + active);
         Path file =
@@ -36,10 +48,8 @@ class RadiusHealthTest {
                         data.directory=data
                         """
                                 .formatted(VIRTUAL, port, RadiusHere.freePort()));
-        return new RadiusServer(
-                RadiusSettings.read(
-                        file, Map.of("UNDERSTUDY_STATE_FILE", state.toString()), "alpha"),
-                Clock.systemUTC());
+        return RadiusSettings.read(
+                file, Map.of("UNDERSTUDY_STATE_FILE", state.toString()), "alpha");
     }
 
     @Test
@@ -63,6 +73,30 @@ class RadiusHealthTest {
                             other.getLocalPort()),
                     server.checkHealth());
         }
+    }
+
+    @Test
+    void aLateProbeIsOnlyAWarningWhileDevicesAreServed() throws IOException {
+        InetAddress own = InetAddress.getByName("127.0.43.1");
+        AtomicLong nanos = new AtomicLong();
+        AtomicReference<Door.Visitor> port = new AtomicReference<>();
+        // A device's request is handled whenever the probe looks up its target.
+        Supplier<Set<InetAddress>> listening =
+                () -> {
+                    port.get().receive(ByteBuffer.allocate(0), new InetSocketAddress(own, 9), null);
+                    return Set.of(own);
+                };
+        RadiusHealth health =
+                new RadiusHealth(
+                        settings("beta", RadiusHere.freePort()),
+                        listening,
+                        new SecureRandom(),
+                        nanos::get);
+        port.set(health.accounting().before((datagram, from, back) -> {}));
+
+        assertEquals(Health.Status.DEGRADED, health.checkPorts().orElseThrow().status());
+        nanos.set(Duration.ofSeconds(30).toNanos());
+        assertEquals(Health.Status.HUNG, health.checkPorts().orElseThrow().status());
     }
 
     @Test
