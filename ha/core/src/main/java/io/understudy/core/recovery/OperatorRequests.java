@@ -115,6 +115,7 @@ final class OperatorRequests {
         } else {
             t.s.followed = Epoch.NONE;
             t.s.followDue = t.now;
+            t.s.followOutdated = t.s.runningStep().equals(Optional.of(Step.DATABASE_STANDBY));
             accept(t, asked, false);
         }
     }

@@ -129,6 +129,10 @@ public final class Situation implements Cloneable {
     boolean holdReminded;
     Epoch followed = Epoch.NONE;
     Moment followDue;
+
+    /** The step that runs began before a resync was requested, so it rebuilds nothing. */
+    boolean followOutdated;
+
     Optional<Moment> peerPrimarySince = Optional.empty();
 
     // Services that run on both nodes, while this node is active.

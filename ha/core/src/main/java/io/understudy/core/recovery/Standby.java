@@ -138,6 +138,7 @@ final class Standby {
         if (wanted) {
             t.s.copyTroubledSince = Optional.empty();
             t.s.followDue = t.now.plus(FOLLOW_RETRY);
+            t.s.followOutdated = false;
             t.tell(EventCode.RESYNC_STARTED);
             t.execute(Step.DATABASE_STANDBY, t.s.lease.epoch());
         }
@@ -188,7 +189,7 @@ final class Standby {
             } else {
                 t.executeAgain(Step.KILL);
             }
-        } else if (step == Step.DATABASE_STANDBY) {
+        } else if (step == Step.DATABASE_STANDBY && !t.s.followOutdated) {
             if (outcome == StepOutcome.DONE) {
                 t.s.followed = epoch;
                 t.tell(EventCode.RESYNC_DONE);

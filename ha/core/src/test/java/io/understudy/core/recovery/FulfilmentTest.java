@@ -198,6 +198,23 @@ class FulfilmentTest {
     }
 
     @Test
+    void aResyncIsNotDoneByAStepThatBeganBeforeIt() {
+        Bench b = following();
+        b.slow = Optional.of(Step.DATABASE_STANDBY);
+        b.peerHolds(new Epoch(9));
+        b.post(new Event.Wake(true));
+        b.advance(Duration.ofSeconds(2));
+        assertEquals(Optional.of(Step.DATABASE_STANDBY), b.situation.runningStep());
+        b.ask(OperatorAction.RESYNC);
+
+        long started = b.told(EventCode.RESYNC_STARTED);
+        b.endSlowStep();
+        b.advance(BLINK);
+        assertEquals(started + 1, b.told(EventCode.RESYNC_STARTED));
+        assertEquals(DONE, answers(b));
+    }
+
+    @Test
     void a_resync_is_refused_where_there_is_nothing_to_copy() {
         Bench nobody = following();
         nobody.ledger =
