@@ -109,19 +109,33 @@ final class Tree {
         }
     }
 
-    private static Map<String, Object> ofFields(Object object) {
+    private static Map<String, Object> ofFields(Object situation) {
         Map<String, Object> tree = new LinkedHashMap<>();
-        for (Field field : fields(object.getClass())) {
-            try {
-                tree.put(field.getName(), of(field.get(object)));
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException(field + " cannot be read", e);
-            }
-        }
+        forEachField(situation, (owner, field) -> tree.put(field.getName(), of(field.get(owner))));
         return tree;
     }
 
-    static List<Field> fields(Class<?> type) {
+    /** Reads or writes one field. */
+    interface FieldAccess {
+        void access(Object owner, Field field) throws IllegalAccessException;
+    }
+
+    /** Visits the fields of a situation, with those of its parts in place of the parts. */
+    static void forEachField(Object owner, FieldAccess action) {
+        for (Field field : fields(owner.getClass())) {
+            try {
+                if (Situation.Part.class.isAssignableFrom(field.getType())) {
+                    forEachField(field.get(owner), action);
+                } else {
+                    action.access(owner, field);
+                }
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(field + " is not accessible", e);
+            }
+        }
+    }
+
+    private static List<Field> fields(Class<?> type) {
         List<Field> fields = new ArrayList<>();
         for (Field field : type.getDeclaredFields()) {
             if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {

@@ -8,7 +8,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.time.Moment;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -79,17 +78,20 @@ final class TreeReader {
         Situation situation =
                 Situation.begin(
                         (Moment) value(map.get("started"), Moment.class, null, "before.started"));
-        for (Field field : Tree.fields(Situation.class)) {
-            if (map.containsKey(field.getName())) {
-                String where = "before." + field.getName();
-                Object value = value(map.get(field.getName()), field.getGenericType(), null, where);
-                try {
-                    field.set(situation, value);
-                } catch (IllegalAccessException e) {
-                    throw new IllegalStateException(field + " cannot be set", e);
-                }
-            }
-        }
+        Tree.forEachField(
+                situation,
+                (owner, field) -> {
+                    String name = field.getName();
+                    if (map.containsKey(name)) {
+                        field.set(
+                                owner,
+                                value(
+                                        map.get(name),
+                                        field.getGenericType(),
+                                        null,
+                                        "before." + name));
+                    }
+                });
         return situation;
     }
 

@@ -22,19 +22,19 @@ final class Activation {
         if (!t.stepIdle()) {
             return;
         }
-        if (t.s.stage == Stage.RECORD && t.settings.data().present()) {
-            t.s.stage = Stage.DATABASE;
-            t.execute(t.s.fresh ? Step.DATABASE_CREATE : Step.DATABASE_PRIMARY);
-        } else if (t.s.stage != Stage.SERVICES) {
-            t.s.stage = Stage.SERVICES;
+        if (t.s.move.stage() == Stage.RECORD && t.settings.data().present()) {
+            t.s.move.advanceTo(Stage.DATABASE);
+            t.execute(t.s.ledger.fresh() ? Step.DATABASE_CREATE : Step.DATABASE_PRIMARY);
+        } else if (t.s.move.stage() != Stage.SERVICES) {
+            t.s.move.advanceTo(Stage.SERVICES);
             t.execute(Step.SERVICES_START);
         }
     }
 
     static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
         if (outcome == StepOutcome.DONE) {
-            t.s.fresh = false;
-            if (step == Step.SERVICES_START && t.s.resuming) {
+            t.s.ledger.databasesExist();
+            if (step == Step.SERVICES_START && t.s.move.resuming()) {
                 begun(t);
                 PlannedMove.resumed(t);
             } else if (step == Step.SERVICES_START) {
@@ -49,7 +49,7 @@ final class Activation {
         Map<String, String> details =
                 Map.of("node", t.self().value(), "why", Problems.of(t, step, outcome, problem));
         t.s.failedHere = Optional.of(t.now);
-        t.s.resuming = false;
+        t.s.move.endResuming();
         if (step == Step.SERVICES_START) {
             t.tell(EventCode.FAILED_MODE, details);
             begun(t);
@@ -68,7 +68,7 @@ final class Activation {
 
     private static void begun(Turn t) {
         t.s.phase = Phase.ACTIVE;
-        t.s.stage = Stage.RECORD;
+        t.s.move.advanceTo(Stage.RECORD);
         t.s.degraded = Optional.empty();
         if (t.s.running.isEmpty()) {
             t.s.failedHere = Optional.empty();

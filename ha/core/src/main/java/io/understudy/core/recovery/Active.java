@@ -1,7 +1,5 @@
 package io.understudy.core.recovery;
 
-import io.understudy.core.database.DatabaseFacts;
-import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
@@ -9,7 +7,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,15 +14,12 @@ import java.util.Set;
 /** Serving: watch services, databases and the standby, and move when that is better. */
 final class Active {
 
-    /** The first look after a step may have begun before the step made the database run. */
-    private static final int LOOKS = 2;
-
     private Active() {}
 
     static void duties(Turn t) {
         LeaseKeeping.renew(t);
-        if (t.s.stopAfterwards) {
-            t.s.planned = Optional.empty();
+        if (t.s.move.stopping()) {
+            t.s.move.endPlan();
             if (t.stepIdle() && t.ledgerIdle()) {
                 Deactivation.stop(t);
             }
@@ -51,7 +45,7 @@ final class Active {
 
     private static void watchHealth(Turn t) {
         boolean database = databaseDown(t);
-        boolean service = Situation.criticalFailed(t.s.present());
+        boolean service = Situation.criticalFailed(t.s.facts.present());
         if (!database && !service && t.s.degraded.isPresent() && t.stepIdle() && wellAgain(t)) {
             t.s.degraded = Optional.empty();
             t.s.failedHere = Optional.empty();
@@ -70,27 +64,14 @@ final class Active {
         }
     }
 
-    /** Notes a look at the databases, and how many in a row saw one down that is to run. */
-    static void databasesSeen(Turn t, List<DatabaseFacts> facts) {
-        t.s.databases = facts;
-        boolean down =
-                facts.stream()
-                        .anyMatch(
-                                d ->
-                                        d.role() == DatabaseRole.FAILED
-                                                || d.role() == DatabaseRole.STOPPED);
-        t.s.databaseDownLooks =
-                down && t.stepIdle() ? Math.min(t.s.databaseDownLooks + 1, LOOKS) : 0;
-    }
-
     private static boolean databaseDown(Turn t) {
-        return t.settings.data().present() && t.stepIdle() && t.s.databaseDownLooks >= LOOKS;
+        return t.settings.data().present() && t.stepIdle() && t.s.facts.databaseStaysDown();
     }
 
     private static boolean wellAgain(Turn t) {
         return !(t.s.startNeeded && t.rules.restoresAllAfterKill())
-                && !t.s.present().isEmpty()
-                && t.s.present().stream()
+                && !t.s.facts.present().isEmpty()
+                && t.s.facts.present().stream()
                         .filter(f -> f.critical())
                         .allMatch(f -> f.condition() == ServiceCondition.RUNNING || f.byHand());
     }
@@ -122,7 +103,7 @@ final class Active {
         boolean database = t.s.degraded.orElseThrow() == Reason.DATABASE_FAILURE;
         // On a volume that cannot be written nothing can be mended, and on record as alone nobody
         // could take over.
-        if (!t.reached(t.s.mendDue) || database && t.s.dataVolumeBad()) {
+        if (!t.reached(t.s.mendDue) || database && t.s.facts.dataVolumeBad()) {
             Fulfilment.notMended(t);
             return false;
         }
@@ -144,13 +125,13 @@ final class Active {
         if (t.settings.alone()) {
             return Optional.of(Refusal.STAND_ALONE);
         }
-        if (t.s.beyond) {
+        if (t.s.lease.beyond()) {
             return Optional.of(Refusal.NO_MAJORITY);
         }
-        if (!t.s.heardByMain()) {
+        if (!t.s.facts.heardByMain()) {
             return Optional.of(Refusal.PEER_NOT_HEARD);
         }
-        if (t.s.peer.filter(p -> p.able() && p.phase() == Phase.STANDBY).isEmpty()) {
+        if (t.s.facts.peer().filter(p -> p.able() && p.phase() == Phase.STANDBY).isEmpty()) {
             return Optional.of(Refusal.PEER_NOT_ABLE);
         }
         boolean inSync =
@@ -158,32 +139,35 @@ final class Active {
                         || !t.settings.data().present()
                         || t.s.replication == Replication.TOGETHER
                         || t.settings.data() == Settings.Data.ASYNCHRONOUS
-                                && t.s.databases.stream().allMatch(d -> d.standbyAttached());
+                                && t.s.facts.databases().stream()
+                                        .allMatch(d -> d.standbyAttached());
         return inSync ? Optional.empty() : Optional.of(Refusal.PEER_NOT_IN_SYNC);
     }
 
     /** A node that could not serve, and by its own word can again, is failed no more. */
     private static void forgetFailures(Turn t) {
-        if (t.s.ledger.orElseThrow().failed().isEmpty()) {
+        if (t.s.ledger.entry().orElseThrow().failed().isEmpty()) {
             return;
         }
-        Set<NodeName> failed = new HashSet<>(t.s.ledger.orElseThrow().failed());
+        Set<NodeName> failed = new HashSet<>(t.s.ledger.entry().orElseThrow().failed());
         if (t.s.degraded.isEmpty() && t.s.failedHere.isEmpty()) {
             failed.remove(t.self());
         }
-        if (t.s.contact == Contact.HEARD && t.s.peer.filter(Event.PeerReport::able).isPresent()) {
+        if (t.s.facts.contact() == Contact.HEARD
+                && t.s.facts.peer().filter(Event.PeerReport::able).isPresent()) {
             failed.remove(t.peer());
         }
-        boolean changed = !failed.equals(t.s.ledger.orElseThrow().failed());
-        if (changed && t.ledgerIdle() && t.reached(t.s.ledgerDue)) {
-            t.writeLedger(t.s.ledger.orElseThrow().withFailed(failed));
+        boolean changed = !failed.equals(t.s.ledger.entry().orElseThrow().failed());
+        if (changed && t.ledgerIdle() && t.reached(t.s.ledger.due())) {
+            t.writeLedger(t.s.ledger.entry().orElseThrow().withFailed(failed));
         }
     }
 
     private static void goHome(Turn t) {
         boolean away = t.self().equals(t.settings.backup());
         // Where an operator has put it, it stays until an operator brings it back.
-        boolean asked = t.s.ledger.filter(e -> e.reason() == Reason.ON_ADMIN_REQUEST).isPresent();
+        boolean asked =
+                t.s.ledger.entry().filter(e -> e.reason() == Reason.ON_ADMIN_REQUEST).isPresent();
         if (!t.settings.automaticFallback()
                 || !away
                 || asked
@@ -239,7 +223,7 @@ final class Active {
         } else if (step == Step.SERVICES_START) {
             // What was observed before says nothing about what runs now. Of this node's volumes it
             // does: they are asked about as soon as it stands by again.
-            t.s.servicesOfBefore = true;
+            t.s.facts.servicesRestarted();
             t.s.degraded = Optional.empty();
             t.s.failedHere = Optional.empty();
             t.tell(EventCode.RECOVER);

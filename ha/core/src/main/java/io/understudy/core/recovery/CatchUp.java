@@ -37,26 +37,26 @@ final class CatchUp {
     /** Begins with the first check. No step may be open. */
     static void begin(Turn t, Reason reason) {
         Moment until = t.now.plus(t.timers().startLimit());
-        t.s.catchUp = Optional.of(new Wait(reason, until, t.now, Optional.empty()));
+        t.s.move.waitForStandby(new Wait(reason, until, t.now, Optional.empty()));
         t.execute(Step.CATCH_UP);
     }
 
     /** Checks again when that is due, or ends the wait. Returns whether the move has gone on. */
     static boolean duties(Turn t) {
-        if (t.s.catchUp.isEmpty() || !t.stepIdle() || !t.ledgerIdle()) {
+        if (t.s.move.catchUp().isEmpty() || !t.stepIdle() || !t.ledgerIdle()) {
             return false;
         }
-        Wait wait = t.s.catchUp.get();
+        Wait wait = t.s.move.catchUp().get();
         Optional<Refusal> refusal = PlannedMove.refusal(t);
         if (refusal.equals(Optional.of(Refusal.PEER_NOT_IN_SYNC)) && wait.why().isPresent()) {
             // A standby that falls far enough behind is no longer waited for by commits.
             giveUp(t, wait.why().get());
         } else if (refusal.isPresent() || (t.s.degraded.isPresent() && t.s.request.isEmpty())) {
-            t.s.catchUp = Optional.empty();
+            t.s.move.endWait();
             t.conclude(refusal);
         } else if (t.s.degraded.isPresent()) {
             // Clients are not served here any more, so waiting would only prolong the outage.
-            t.s.catchUp = Optional.empty();
+            t.s.move.endWait();
             PlannedMove.proceed(t, wait.reason());
             return true;
         } else if (t.reached(wait.next())) {
@@ -67,12 +67,12 @@ final class CatchUp {
 
     /** A check has ended; the instance still serves. */
     static void checked(Turn t, StepOutcome outcome, Optional<String> problem) {
-        if (t.s.catchUp.isEmpty()) {
+        if (t.s.move.catchUp().isEmpty()) {
             return;
         }
-        Wait wait = t.s.catchUp.get();
+        Wait wait = t.s.move.catchUp().get();
         if (outcome == StepOutcome.DONE) {
-            t.s.catchUp = Optional.empty();
+            t.s.move.endWait();
             // The time limit of a request does not include the wait.
             t.s.request = t.s.request.map(request -> request.askedAt(t.now));
             PlannedMove.caughtUp(t, wait.reason());
@@ -86,46 +86,42 @@ final class CatchUp {
         if (wait.why().isEmpty() && PlannedMove.isNews(t)) {
             tell(t, EventCode.MOVE_WAITING, why);
         }
-        t.s.catchUp =
-                Optional.of(
-                        new Wait(wait.reason(), wait.until(), t.now.plus(PAUSE), Optional.of(why)));
+        t.s.move.waitForStandby(
+                new Wait(wait.reason(), wait.until(), t.now.plus(PAUSE), Optional.of(why)));
     }
 
     private static void giveUp(Turn t, String why) {
-        t.s.catchUp = Optional.empty();
+        t.s.move.endWait();
         if (PlannedMove.isNews(t)) {
             tell(t, EventCode.STANDBY_BEHIND, why);
         }
-        t.s.standbyBehind = true;
+        t.s.move.failed(true);
         PlannedMove.postpone(t, Refusal.STANDBY_BEHIND);
     }
 
     /** This node is to stop: a check that runs changes nothing, so its result is not awaited. */
     static void abandon(Turn t) {
-        t.s.catchUp = Optional.empty();
+        t.s.move.endWait();
         t.s.running = t.s.running.filter(running -> running.step() != Step.CATCH_UP);
     }
 
     /** Returns whether the move under way may still turn back. */
     static boolean mayTurnBack(Turn t) {
-        return t.s.reasonBeforeMove.isPresent() && !t.s.stopAfterwards && t.rules.turnsBack();
+        return t.s.move.reasonBefore().isPresent() && !t.s.move.stopping() && t.rules.turnsBack();
     }
 
     /** Everything has stopped here, and the standby cannot take over in time. */
     static void turnBack(Turn t, String why) {
         tell(t, EventCode.STANDBY_BEHIND, why);
-        t.s.standbyBehind = true;
-        t.s.copyRetry = PlannedMove.Retry.NEVER;
-        t.s.killedForCopy = true;
-        t.s.quiesced = false;
-        t.s.stage = Stage.TURN_BACK;
+        t.s.move.turnBack();
     }
 
     /** The entry that withdraws the move. A restarted database does not wait for its standby. */
     static LedgerEntry withdrawal(Turn t) {
         return t.s.ledger
+                .entry()
                 .orElseThrow()
-                .withAssigned(t.self(), t.s.reasonBeforeMove.orElseThrow(), false)
+                .withAssigned(t.self(), t.s.move.reasonBefore().orElseThrow(), false)
                 .withInSync(Set.of(t.self()));
     }
 

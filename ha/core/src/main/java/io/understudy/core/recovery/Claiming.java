@@ -25,13 +25,13 @@ final class Claiming {
         EnumSet<Obstacle> found = EnumSet.noneOf(Obstacle.class);
         Situation s = t.s;
         boolean asked = s.askedToClaim();
-        if (s.stopAfterwards || s.phase == Phase.STOPPED) {
+        if (s.move.stopping() || s.phase == Phase.STOPPED) {
             found.add(Obstacle.STOPPING);
         }
-        if (!s.votersAnswer) {
+        if (!s.lease.votersAnswer()) {
             found.add(Obstacle.NO_MAJORITY);
         }
-        if (!s.everRead) {
+        if (!s.lease.everRead()) {
             found.add(Obstacle.WATCHING);
         }
         if (!t.stepIdle()) {
@@ -44,7 +44,7 @@ final class Claiming {
             found.add(Obstacle.HELD);
         }
         if (t.rules.standsAsideOnBadVolume() && s.unfit() && !asked) {
-            found.addAll(Obstacle.ofFailed(s.services));
+            found.addAll(Obstacle.ofFailed(s.facts.services()));
         }
         ledgerObstacles(t, found);
         turnObstacles(t, found);
@@ -55,18 +55,18 @@ final class Claiming {
      * With a peer that could serve, a failure here rests long; where there is nobody else, briefly.
      */
     private static boolean mayTryAgain(Turn t, Moment since) {
-        boolean other = t.s.heardByMain();
+        boolean other = t.s.facts.heardByMain();
         Duration rest = other ? t.timers().failedRetry() : t.timers().failedRetry().dividedBy(12);
         return t.reached(since.plus(rest));
     }
 
     private static void ledgerObstacles(Turn t, Set<Obstacle> found) {
         Situation s = t.s;
-        if (!s.ledgerKnown) {
+        if (!s.ledger.known()) {
             found.add(Obstacle.LEDGER_UNKNOWN);
             return;
         }
-        if (s.ledger.isEmpty()) {
+        if (s.ledger.entry().isEmpty()) {
             if (t.settings.data().present()
                     && !t.self().equals(t.settings.home())
                     && !acceptsLoss(t)) {
@@ -74,7 +74,7 @@ final class Claiming {
             }
             return;
         }
-        LedgerEntry entry = s.ledger.get();
+        LedgerEntry entry = s.ledger.entry().get();
         boolean ours = entry.assigned().equals(t.self()) || t.settings.alone();
         if (t.rules.parkedStays(entry) && !ours && !s.askedToClaim()) {
             found.add(Obstacle.PARKED);
@@ -91,7 +91,7 @@ final class Claiming {
 
     private static void turnObstacles(Turn t, Set<Obstacle> found) {
         Situation s = t.s;
-        if (!s.lease.isFree()) {
+        if (!s.lease.current().isFree()) {
             found.add(Obstacle.HOLDER_LIVES);
         }
         if (s.askedToClaim() || t.settings.alone()) {
@@ -99,18 +99,27 @@ final class Claiming {
         }
         // The peer has not given the instance away: to take it is a failover.
         Optional<LedgerEntry> peers =
-                s.ledger.filter(
-                        e ->
-                                e.writer().equals(t.peer())
-                                        && e.assigned().equals(t.peer())
-                                        && !e.parked());
-        boolean held = s.lease.isHeldBy(t.peer());
+                s.ledger
+                        .entry()
+                        .filter(
+                                e ->
+                                        e.writer().equals(t.peer())
+                                                && e.assigned().equals(t.peer())
+                                                && !e.parked());
+        boolean held = s.lease.current().isHeldBy(t.peer());
         if ((held || peers.isPresent()) && !t.settings.automaticFailover()) {
             found.add(Obstacle.MANUAL);
         }
-        boolean lost = held || peers.filter(e -> !s.lease.epoch().isBefore(e.epoch())).isPresent();
+        boolean lost =
+                held
+                        || peers.filter(e -> !s.lease.current().epoch().isBefore(e.epoch()))
+                                .isPresent();
         boolean mine =
-                s.ledger.map(LedgerEntry::assigned).orElse(t.settings.home()).equals(t.self());
+                s.ledger
+                        .entry()
+                        .map(LedgerEntry::assigned)
+                        .orElse(t.settings.home())
+                        .equals(t.self());
         if (!mine && !lost && !t.reached(peersTurnEnds(t))) {
             found.add(Obstacle.PEERS_TURN);
         }
@@ -122,82 +131,79 @@ final class Claiming {
      */
     static Moment peersTurnEnds(Turn t) {
         Timers timers = t.timers();
-        boolean starting = !t.s.everHeard && !t.s.peerAway;
-        return t.s.leaseSince.plus(
-                t.s.heardByMain()
-                        ? timers.handOverLimit()
-                        : starting ? timers.startLimit() : timers.lease());
+        boolean starting = !t.s.facts.everHeard() && !t.s.facts.peerAway();
+        return t.s.lease
+                .since()
+                .plus(
+                        t.s.facts.heardByMain()
+                                ? timers.handOverLimit()
+                                : starting ? timers.startLimit() : timers.lease());
     }
 
     private static boolean acceptsLoss(Turn t) {
         // Who is heard to serve lives: no word of an operator makes him one that is off.
         boolean peerServes =
-                t.s.contact == Contact.HEARD
-                        && t.s.peer.filter(p -> p.phase().holdsLease()).isPresent();
+                t.s.facts.contact() == Contact.HEARD
+                        && t.s.facts.peer().filter(p -> p.phase().holdsLease()).isPresent();
         return !peerServes && t.s.request.filter(r -> r.claims() && r.acceptLoss()).isPresent();
     }
 
     /** Claims if nothing is in the way, and no question to the voters is open. */
     static void consider(Turn t) {
         // The first is one of the obstacles: nearly always there, and quickly found.
-        if (t.s.lease.isFree() && t.leaseIdle() && obstacles(t).isEmpty()) {
+        if (t.s.lease.current().isFree() && t.leaseIdle() && obstacles(t).isEmpty()) {
             claim(t);
         }
     }
 
     /** Of all that is known, this node's own too: what it asked for in vain is not used again. */
     private static Epoch latest(Turn t) {
-        Epoch seen = t.s.lease.epoch();
-        Epoch kept = t.s.ledger.map(LedgerEntry::epoch).orElse(Epoch.NONE);
-        return Epoch.later(Epoch.later(seen, kept), Epoch.later(t.s.promisedElsewhere, t.s.epoch));
+
+        Epoch kept = t.s.ledger.entry().map(LedgerEntry::epoch).orElse(Epoch.NONE);
+        return Epoch.later(kept, t.s.lease.highestEpoch());
     }
 
     private static void claim(Turn t) {
         t.s.phase = Phase.CLAIMING;
-        t.s.held = false;
-        t.s.granted = false;
-
-        t.s.epoch = t.rules.nextEpoch(latest(t));
-        t.s.claimingSince = t.now;
-        t.s.claimAcceptsLoss = acceptsLoss(t);
+        t.s.lease.beginClaim(t.rules.nextEpoch(latest(t)), t.now);
+        t.s.ledger.beginTenure(acceptsLoss(t));
         t.holdLease();
     }
 
     /** While claiming: get the lease, then the ledger's consent. */
     static void duties(Turn t) {
-        if (!t.s.held) {
+        if (!t.s.lease.held()) {
             return;
         }
-        if (t.s.stopAfterwards) {
+        if (t.s.move.stopping()) {
             // The instance has not begun here, so it needs no stop.
             Deactivation.release(t);
             return;
         }
         LeaseKeeping.renew(t);
-        boolean listed = t.s.lease.epoch().equals(t.s.epoch);
-        if (listed && t.ledgerIdle() && t.reached(t.s.ledgerDue)) {
-            if (t.s.granted) {
+        boolean listed = t.s.lease.current().epoch().equals(t.s.lease.epoch());
+        if (listed && t.ledgerIdle() && t.reached(t.s.ledger.due())) {
+            if (t.s.ledger.granted()) {
                 t.writeLedger(firstEntry(t));
             } else {
-                t.claimLedger(t.s.epoch);
+                t.claimLedger(t.s.lease.epoch());
             }
         }
     }
 
     /** The voters answered the claim, or a renewal while the ledger is being asked. */
     static void answered(Turn t, LeaseOutcome outcome) {
-        if (t.s.held) {
+        if (t.s.lease.held()) {
             LeaseKeeping.renewed(t, outcome);
             return;
         }
-        Situation.LeaseCall call = LeaseKeeping.answered(t, outcome);
+        LeaseState.Call call = LeaseKeeping.answered(t, outcome);
         if (outcome == LeaseOutcome.GIVEN) {
-            t.s.held = true;
-            t.s.ledgerDue = t.now;
+            t.s.ledger.askAt(t.now);
             t.tell(EventCode.LEASE_CLAIMED);
             LeaseKeeping.given(t, call);
         } else {
-            t.s.ledgerKnown = false;
+            t.s.ledger.invalidate();
             LeaseKeeping.standBy(t);
         }
     }
@@ -205,26 +211,20 @@ final class Claiming {
     /** The ledger answered the claim: now it is certain what this tenure may do. */
     static void claimed(Turn t, Ledger.Claim claim) {
         if (!claim.granted() && t.rules.mustBeGranted()) {
-            t.s.promisedElsewhere = Epoch.later(t.s.promisedElsewhere, claim.promised());
-            t.s.epoch = t.rules.nextEpoch(latest(t));
-            t.s.leaseDue = t.now;
+            t.s.lease.promised(claim.promised());
+            t.s.lease.raiseEpoch(t.rules.nextEpoch(latest(t)), t.now);
             return;
         }
-        t.learn(claim.newest());
-        t.s.ledgerKnown = true;
+        t.s.ledger.read(claim.newest());
         EnumSet<Obstacle> found = EnumSet.noneOf(Obstacle.class);
         ledgerObstacles(t, found);
-        if (t.s.claimAcceptsLoss) {
+        if (t.s.ledger.claimAcceptsLoss()) {
             found.remove(Obstacle.NOT_IN_SYNC);
             found.remove(Obstacle.NEVER_RAN);
             found.remove(Obstacle.PINNED);
         }
         if (found.isEmpty()) {
-            t.s.granted = true;
-            // A first tenure that ended before its databases were made leaves that to the next.
-            t.s.fresh =
-                    claim.newest().map(e -> t.s.fresh && e.writer().equals(t.self())).orElse(true);
-            t.s.inSyncBefore = claim.newest().map(LedgerEntry::inSync).orElse(Set.of(t.self()));
+            t.s.ledger.grant(t.self());
             t.writeLedger(firstEntry(t));
         } else {
             t.tell(
@@ -236,11 +236,11 @@ final class Claiming {
 
     /** The entry with which a tenure begins: from now on only this copy counts, if there is one. */
     private static LedgerEntry firstEntry(Turn t) {
-        Optional<LedgerEntry> before = t.s.ledger;
+        Optional<LedgerEntry> before = t.s.ledger.entry();
         Set<NodeName> failed = before.map(LedgerEntry::failed).orElse(Set.of());
         return new LedgerEntry(
                 t.settings.instance(),
-                t.s.epoch,
+                t.s.lease.epoch(),
                 0,
                 t.self(),
                 Pinning.forAll(t) ? Pinning.both(t) : Set.of(t.self()),
@@ -248,8 +248,8 @@ final class Claiming {
                 reason(t, before),
                 false,
                 failed,
-                t.s.claimAcceptsLoss && t.rules.recordsAcceptedLoss()
-                        ? t.s.epoch
+                t.s.ledger.claimAcceptsLoss() && t.rules.recordsAcceptedLoss()
+                        ? t.s.lease.epoch()
                         : before.map(LedgerEntry::lossEpoch).orElse(Epoch.NONE));
     }
 
@@ -268,24 +268,25 @@ final class Claiming {
         if (t.self().equals(t.settings.home())) {
             return Reason.NORMAL;
         }
-        if (t.s.heardByMain() && t.s.peer.filter(Event.PeerReport::failed).isPresent()) {
+        if (t.s.facts.heardByMain()
+                && t.s.facts.peer().filter(Event.PeerReport::failed).isPresent()) {
             // The peer could not record why it stopped.
             return Reason.CRITICAL_SERVICE_DOWN;
         }
-        return t.s.everHeard ? Reason.PEER_DOWN : Reason.PEER_DOWN_DURING_INITIALIZATION;
+        return t.s.facts.everHeard() ? Reason.PEER_DOWN : Reason.PEER_DOWN_DURING_INITIALIZATION;
     }
 
     /** The first entry is on a majority of disks: the tenure begins. */
     static void recorded(Turn t, LedgerEntry entry, Ledger.Written written) {
         if (written == Ledger.Written.REFUSED && t.rules.mustBeGranted()) {
-            t.s.promisedElsewhere = Epoch.later(t.s.promisedElsewhere, t.s.epoch);
+            t.s.lease.promised(t.s.lease.epoch());
             Deactivation.release(t);
             return;
         }
-        t.learn(Optional.of(entry));
+        t.s.ledger.learn(Optional.of(entry));
         if (t.settings.data().present()
                 && !t.settings.alone()
-                && t.s.inSyncBefore.contains(t.peer())) {
+                && t.s.ledger.inSyncBefore().contains(t.peer())) {
             t.tell(EventCode.UNPROTECTED, t.planned(Map.of("node", t.peer().value())));
         }
         Activation.begin(t);

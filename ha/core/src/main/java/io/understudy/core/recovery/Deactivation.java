@@ -1,11 +1,9 @@
 package io.understudy.core.recovery;
 
-import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.time.Moment;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -30,9 +28,8 @@ final class Deactivation {
     /** Begins to move the instance, or to stop it on purpose where {@code to} is this node. */
     static void begin(Turn t, NodeName to, Reason reason, boolean park) {
         t.s.phase = Phase.DEACTIVATING;
-        t.s.stage = Stage.RECORD;
-        t.s.move = Optional.of(move(t, to, reason, park));
-        t.s.catchUp = Optional.empty();
+        t.s.move.begin(move(t, to, reason, park), Stage.RECORD);
+        t.s.move.endWait();
         Map<String, String> details =
                 Map.of("node", t.self().value(), "to", to.value(), "reason", reason.name());
         if (park) {
@@ -44,15 +41,14 @@ final class Deactivation {
         }
     }
 
-    static Situation.Move move(Turn t, NodeName to, Reason reason, boolean park) {
+    static MoveState.Move move(Turn t, NodeName to, Reason reason, boolean park) {
         boolean failed = reason != Reason.ON_ADMIN_REQUEST && t.s.degraded.isPresent();
-        return new Situation.Move(to, reason, park, failed);
+        return new MoveState.Move(to, reason, park, failed);
     }
 
     /** The node is to stop: hand over if asked and possible, else park. */
     static void asked(Turn t, Event.Stop stop) {
-        t.s.stopAfterwards = true;
-        t.s.handOverAtStop = stop.handOver();
+        t.s.move.requestStop(stop.handOver());
         CatchUp.abandon(t);
         if (t.stepIdle() && t.ledgerIdle()) {
             handOverIfPossible(t);
@@ -67,10 +63,10 @@ final class Deactivation {
     }
 
     private static boolean handOverIfPossible(Turn t) {
-        if (!t.s.handOverAtStop || Holding.handsOff(t) || Active.refusal(t).isPresent()) {
+        if (!t.s.move.handsOverAtStop() || Holding.handsOff(t) || Active.refusal(t).isPresent()) {
             return false;
         }
-        t.s.leaseDue = Moment.earlier(t.s.leaseDue, t.now);
+        t.s.lease.askBy(t.now);
         if (t.settings.lastCopy()) {
             PlannedMove.stopServices(t, Reason.PEER_REBOOT);
         } else {
@@ -82,13 +78,11 @@ final class Deactivation {
     /** The database did not start: give the turn away. */
     static void giveUp(Turn t, boolean nothingAcknowledged) {
         t.s.phase = Phase.DEACTIVATING;
-        t.s.stage = Stage.SETTLE;
-        t.s.move =
-                Optional.of(
-                        new Situation.Move(
-                                t.peer(), whyNotTaken(t, Reason.DATABASE_FAILURE), false, true));
+        t.s.move.begin(
+                new MoveState.Move(t.peer(), whyNotTaken(t, Reason.DATABASE_FAILURE), false, true),
+                Stage.SETTLE);
         if (!nothingAcknowledged) {
-            t.s.inSyncBefore = Set.of(t.self());
+            t.s.ledger.leaveInSync(Set.of(t.self()));
         }
         t.execute(Step.KILL);
         Fulfilment.givenUpHere(t);
@@ -99,17 +93,17 @@ final class Deactivation {
         if (t.self().equals(t.settings.backup())) {
             return Reason.TAKE_OVER_USERS_FAILED;
         }
-        boolean back = t.s.ledger.filter(e -> BACK.contains(e.reason())).isPresent();
+        boolean back = t.s.ledger.entry().filter(e -> BACK.contains(e.reason())).isPresent();
         return back ? Reason.TAKE_BACK_USERS_FAILED : starting;
     }
 
     static void duties(Turn t) {
         LeaseKeeping.renew(t);
-        if (!t.stepIdle() || !t.ledgerIdle() || !t.reached(t.s.ledgerDue)) {
+        if (!t.stepIdle() || !t.ledgerIdle() || !t.reached(t.s.ledger.due())) {
             return;
         }
-        Situation.Move move = t.s.move.orElseThrow();
-        switch (t.s.stage) {
+        MoveState.Move move = t.s.move.current().orElseThrow();
+        switch (t.s.move.stage()) {
             case RECORD -> t.writeLedger(intent(t, move));
             case SERVICES -> t.execute(Step.SERVICES_STOP);
             case DATABASE -> t.execute(Step.DATABASE_STOP);
@@ -122,16 +116,22 @@ final class Deactivation {
         }
     }
 
-    private static LedgerEntry intent(Turn t, Situation.Move move) {
+    private static LedgerEntry intent(Turn t, MoveState.Move move) {
         LedgerEntry entry =
-                t.s.ledger.orElseThrow().withAssigned(move.to(), move.reason(), move.park());
+                t.s.ledger
+                        .entry()
+                        .orElseThrow()
+                        .withAssigned(move.to(), move.reason(), move.park());
         // Nothing here relies on being the only one any more.
-        entry = Pinning.forAll(t) && !t.s.beyond ? entry.withInSync(Pinning.both(t)) : entry;
+        entry =
+                Pinning.forAll(t) && !t.s.lease.beyond()
+                        ? entry.withInSync(Pinning.both(t))
+                        : entry;
         return move.markFailed() ? entry.withFailed(withSelf(t, entry.failed())) : entry;
     }
 
-    private static LedgerEntry settled(Turn t, Situation.Move move) {
-        LedgerEntry entry = intent(t, move).withInSync(t.s.inSyncBefore);
+    private static LedgerEntry settled(Turn t, MoveState.Move move) {
+        LedgerEntry entry = intent(t, move).withInSync(t.s.ledger.inSyncBefore());
         boolean peerHasAll = t.rules.holdsEverything(entry, t.peer());
         return peerHasAll ? entry : entry.withAssigned(t.self(), move.reason(), move.park());
     }
@@ -151,15 +151,15 @@ final class Deactivation {
             PlannedMove.recorded(t, entry);
             return;
         }
-        t.learn(Optional.of(entry));
-        if (t.s.stage == Stage.RECORD && t.s.quiesced) {
-            if (t.settings.data().present() && !t.s.killedForCopy) {
-                t.s.stage = Stage.DATABASE;
+        t.s.ledger.learn(Optional.of(entry));
+        if (t.s.move.stage() == Stage.RECORD && t.s.move.quiesced()) {
+            if (t.settings.data().present() && !t.s.move.databasesDown()) {
+                t.s.move.advanceTo(Stage.DATABASE);
             } else {
                 release(t);
             }
-        } else if (t.s.stage == Stage.RECORD) {
-            t.s.stage = t.rules.stopsBeforeReleasing() ? Stage.SERVICES : Stage.SETTLE;
+        } else if (t.s.move.stage() == Stage.RECORD) {
+            t.s.move.advanceTo(t.rules.stopsBeforeReleasing() ? Stage.SERVICES : Stage.SETTLE);
             if (!t.rules.stopsBeforeReleasing()) {
                 release(t);
             }
@@ -178,7 +178,7 @@ final class Deactivation {
                 if (outcome != StepOutcome.DONE) {
                     t.execute(Step.KILL);
                 } else if (t.settings.data().present()) {
-                    t.s.stage = Stage.DATABASE;
+                    t.s.move.advanceTo(Stage.DATABASE);
                 } else {
                     release(t);
                 }
@@ -194,7 +194,7 @@ final class Deactivation {
             case KILL -> {
                 if (outcome != StepOutcome.DONE) {
                     t.executeAgain(Step.KILL);
-                } else if (t.s.stage != Stage.SETTLE) {
+                } else if (t.s.move.stage() != Stage.SETTLE) {
                     release(t);
                 }
             }
@@ -209,8 +209,7 @@ final class Deactivation {
             t.execute(Step.KILL);
             return;
         }
-        // The last look was before: by it they would be killed as soon as this node stands by.
-        t.s.databases = t.s.databases.stream().map(d -> DatabaseFacts.stopped(d.name())).toList();
+        t.s.facts.databasesStopped();
         boolean incomplete =
                 outcome == StepOutcome.FILES_NOT_COPIED
                         || (outcome != StepOutcome.DONE && !t.settings.data().synchronous());
@@ -225,15 +224,15 @@ final class Deactivation {
 
     /** Records what the stop of the databases has changed, if anything, and releases the lease. */
     private static void handOver(Turn t, StepOutcome outcome) {
-        boolean copied = outcome == StepOutcome.DONE && !t.s.move.orElseThrow().park();
+        boolean copied = outcome == StepOutcome.DONE && !t.s.move.current().orElseThrow().park();
         if (copied && t.settings.data() == Settings.Data.ASYNCHRONOUS) {
             // An orderly stop waits for the attached standby: now it has everything after all.
-            t.s.inSyncBefore = Set.copyOf(List.of(t.self(), t.peer()));
-            t.s.stage = Stage.SETTLE;
+            t.s.ledger.leaveInSync(Set.copyOf(List.of(t.self(), t.peer())));
+            t.s.move.advanceTo(Stage.SETTLE);
         } else if (outcome == StepOutcome.FILES_NOT_COPIED && mustKeepFiles(t)) {
             t.tell(EventCode.UNPROTECTED, Map.of("node", t.peer().value()));
-            t.s.inSyncBefore = Set.of(t.self());
-            t.s.stage = Stage.SETTLE;
+            t.s.ledger.leaveInSync(Set.of(t.self()));
+            t.s.move.advanceTo(Stage.SETTLE);
         } else {
             release(t);
         }
@@ -241,18 +240,18 @@ final class Deactivation {
 
     /** A planned stop loses no file. After a failure here, the standby's recent files will do. */
     private static boolean mustKeepFiles(Turn t) {
-        return t.s.degraded.isEmpty() && t.s.ledger.orElseThrow().inSync().contains(t.peer());
+        return t.s.degraded.isEmpty()
+                && t.s.ledger.entry().orElseThrow().inSync().contains(t.peer());
     }
 
     /** Nothing serves here any more; give the lease back. */
     static void release(Turn t) {
-        boolean moved = t.s.move.isPresent();
+        boolean moved = t.s.move.current().isPresent();
         LeaseKeeping.endTenure(t);
         LeaseKeeping.standBy(t);
         t.add(new Effect.Nudge());
         // What it has just written itself it need not read while the other node takes over.
-        t.s.ledgerKnown = moved;
-        t.s.ledgerDue = t.now.plus(t.timers().renewEvery());
+        t.s.ledger.trustOwnEntry(moved, t.now.plus(t.timers().renewEvery()));
         if (!moved) {
             t.conclude(Optional.of(Refusal.NOT_IN_SYNC));
         }

@@ -84,36 +84,38 @@ public record Evidence(
         return new Evidence(
                 settings,
                 s.phase,
-                s.contact,
-                s.votersAnswer,
-                s.lease,
-                s.everRead,
-                now.since(s.leaseSince),
-                s.held,
+                s.facts.contact(),
+                s.lease.votersAnswer(),
+                s.lease.current(),
+                s.lease.everRead(),
+                now.since(s.lease.since()),
+                s.lease.held(),
                 s.beyondLease(),
-                s.held ? Optional.of(until(s.validUntil, now)) : Optional.empty(),
-                s.held ? Optional.of(now.since(s.claimingSince)) : Optional.empty(),
-                s.epoch.value(),
-                s.ledger,
-                s.ledgerKnown,
+                s.lease.held() ? Optional.of(until(s.lease.validUntil(), now)) : Optional.empty(),
+                s.lease.held() ? Optional.of(now.since(s.lease.claimedAt())) : Optional.empty(),
+                s.lease.epoch().value(),
+                s.ledger.entry(),
+                s.ledger.known(),
                 s.phase.holdsLease() ? Set.of() : Set.copyOf(Claiming.obstacles(t)),
                 left(t),
                 active ? Active.refusal(t) : Optional.empty(),
                 s.homeReadySince.map(now::since),
-                s.copyRetry != PlannedMove.Retry.FREE && !s.standbyBehind,
-                s.copyRetry != PlannedMove.Retry.FREE && s.standbyBehind,
+                s.move.retry() != PlannedMove.Retry.FREE && !s.move.standbyBehind(),
+                s.move.retry() != PlannedMove.Retry.FREE && s.move.standbyBehind(),
                 active && ServiceFailover.holdsBackFailback(t),
                 s.replication,
                 s.degraded,
                 retry(settings, s, now),
-                s.services,
-                s.databases,
+                s.facts.services(),
+                s.facts.databases(),
                 s.running.map(Situation.Running::step));
     }
 
     private static Map<Obstacle, Duration> left(Turn t) {
         Map<Obstacle, Duration> left = new EnumMap<>(Obstacle.class);
-        left.put(Obstacle.HOLDER_LIVES, until(t.s.leaseRead.plus(t.s.lease.left()), t.now));
+        left.put(
+                Obstacle.HOLDER_LIVES,
+                until(t.s.lease.readAt().plus(t.s.lease.current().left()), t.now));
         left.put(Obstacle.PEERS_TURN, until(Claiming.peersTurnEnds(t), t.now));
         t.s.hold.ifPresent(h -> left.put(Obstacle.HELD, until(h.until(), t.now)));
         retry(t.settings, t.s, t.now).ifPresent(d -> left.put(Obstacle.FAILED_HERE, d));

@@ -77,7 +77,9 @@ final class Fulfilment {
 
     /** Databases did not start here, and the turn goes to the peer. */
     static void givenUpHere(Turn t) {
-        boolean another = t.s.heardByMain() && t.s.peer.filter(Event.PeerReport::able).isPresent();
+        boolean another =
+                t.s.facts.heardByMain()
+                        && t.s.facts.peer().filter(Event.PeerReport::able).isPresent();
         if (asked(t, OperatorAction.RECOVER) && another) {
             leaveToPeer(t);
         } else {
@@ -94,7 +96,7 @@ final class Fulfilment {
 
     /** The instance failed here, trying again did not help, and the peer cannot take it. */
     static void notMended(Turn t) {
-        if (asked(t, OperatorAction.RECOVER) && (!t.s.heardByMain() || peerHadTime(t))) {
+        if (asked(t, OperatorAction.RECOVER) && (!t.s.facts.heardByMain() || peerHadTime(t))) {
             inVain(t);
         }
     }
@@ -129,11 +131,11 @@ final class Fulfilment {
     /** Looks whether the peer serves what was left to it. */
     static void whileStandby(Turn t) {
         boolean left = t.s.request.isPresent() && !t.s.askedToClaim();
-        if (!left || asked(t, OperatorAction.RESYNC) || t.s.peer.isEmpty()) {
+        if (!left || asked(t, OperatorAction.RESYNC) || t.s.facts.peer().isEmpty()) {
             return;
         }
-        Event.PeerReport peer = t.s.peer.get();
-        boolean holds = t.s.lease.isHeldBy(t.peer());
+        Event.PeerReport peer = t.s.facts.peer().get();
+        boolean holds = t.s.lease.current().isHeldBy(t.peer());
         if (holds && peer.phase() == Phase.ACTIVE && !peer.failed()) {
             t.conclude(Optional.empty());
         } else if (peer.failed() && (peer.phase() == Phase.ACTIVE || givenBack(peer, holds))) {
@@ -158,8 +160,11 @@ final class Fulfilment {
                         || t.s.replication == Replication.TOGETHER
                         || t.s.replication == Replication.DATABASES_ONLY;
         boolean able =
-                t.s.contact != Contact.HEARD
-                        || t.s.peer.filter(p -> p.phase() == Phase.STANDBY && !p.able()).isEmpty();
+                t.s.facts.contact() != Contact.HEARD
+                        || t.s.facts
+                                .peer()
+                                .filter(p -> p.phase() == Phase.STANDBY && !p.able())
+                                .isEmpty();
         if (settled && able) {
             t.conclude(Optional.empty());
         } else if (settled && peerHadTime(t)) {

@@ -38,8 +38,8 @@ final class Holding {
 
     /** Both nodes know; the holder tells, or the home node where nobody holds. */
     private static void tell(Turn t, EventCode code) {
-        boolean nobody = t.s.lease.holder().isEmpty();
-        if (t.s.held || nobody && t.self().equals(t.settings.home())) {
+        boolean nobody = t.s.lease.current().holder().isEmpty();
+        if (t.s.lease.held() || nobody && t.self().equals(t.settings.home())) {
             t.tell(code, Map.of("node", t.self().value()));
         }
     }
@@ -56,13 +56,14 @@ final class Holding {
      */
     static boolean mayFollow(Turn t) {
         return t.s.followed.equals(Epoch.NONE)
-                || t.s.databases.stream().allMatch(d -> d.role() == DatabaseRole.STANDBY);
+                || t.s.facts.databases().stream().allMatch(d -> d.role() == DatabaseRole.STANDBY);
     }
 
     /** The instance stays where it is: it may be taken again there, and nowhere else. */
     static boolean keepsFromTaking(Turn t) {
         boolean mine =
                 t.s.ledger
+                        .entry()
                         .map(e -> e.assigned().equals(t.self()))
                         .orElse(t.self().equals(t.settings.home()));
         return handsOff(t) && !mine && !t.s.askedToClaim();

@@ -28,7 +28,9 @@ final class OperatorRequests {
             refuse(t, asked, Refusal.HELD);
             return;
         }
-        if (t.s.request.isPresent() || t.s.planned.isPresent() || t.s.catchUp.isPresent()) {
+        if (t.s.request.isPresent()
+                || t.s.move.planned().isPresent()
+                || t.s.move.catchUp().isPresent()) {
             refuse(t, asked, Refusal.BUSY);
             return;
         }
@@ -53,7 +55,10 @@ final class OperatorRequests {
             accept(t, asked, false);
         } else if (ReplicationKeeping.goAlone(t)) {
             accept(t, asked, false);
-        } else if (t.s.peer.filter(p -> p.phase() == Phase.STANDBY && !p.able()).isPresent()) {
+        } else if (t.s.facts
+                .peer()
+                .filter(p -> p.phase() == Phase.STANDBY && !p.able())
+                .isPresent()) {
             // Nothing here; the peer, which failed, is asked as well and tries again.
             accept(t, asked, false);
         } else {
@@ -81,7 +86,9 @@ final class OperatorRequests {
 
     static void whileStandby(Turn t, Event.Operator asked) {
         boolean peerServes =
-                t.s.lease.isHeldBy(t.peer()) && t.s.heardByMain() && !t.s.lease.isFree();
+                t.s.lease.current().isHeldBy(t.peer())
+                        && t.s.facts.heardByMain()
+                        && !t.s.lease.current().isFree();
         boolean copying = t.s.request.filter(r -> r.action() == OperatorAction.RESYNC).isPresent();
         if (Holding.handsOff(t)) {
             refuse(t, asked, Refusal.HELD);
@@ -94,7 +101,7 @@ final class OperatorRequests {
             resync(t, asked);
         } else if (peerServes) {
             refuse(t, asked, Refusal.HOLDER_LIVES);
-        } else if (!t.s.votersAnswer) {
+        } else if (!t.s.lease.votersAnswer()) {
             refuse(t, asked, Refusal.NO_MAJORITY);
         } else if (pinned(t) && !asked.acceptLoss()) {
             refuse(t, asked, Refusal.PINNED);
@@ -109,8 +116,8 @@ final class OperatorRequests {
     }
 
     private static void resync(Turn t, Event.Operator asked) {
-        boolean served = t.s.lease.isHeldBy(t.peer());
-        if (!t.settings.data().present() || t.s.contact != Contact.HEARD || !served) {
+        boolean served = t.s.lease.current().isHeldBy(t.peer());
+        if (!t.settings.data().present() || t.s.facts.contact() != Contact.HEARD || !served) {
             refuse(t, asked, noCopyToMake(t));
         } else {
             t.s.followed = Epoch.NONE;
@@ -123,24 +130,27 @@ final class OperatorRequests {
     private static Refusal noCopyToMake(Turn t) {
         return !t.settings.data().present()
                 ? Refusal.NO_COPY
-                : t.s.contact != Contact.HEARD
+                : t.s.facts.contact() != Contact.HEARD
                         ? Refusal.PEER_NOT_HEARD
-                        : t.s.held ? Refusal.ALREADY_THERE : Refusal.NOBODY_SERVES;
+                        : t.s.lease.held() ? Refusal.ALREADY_THERE : Refusal.NOBODY_SERVES;
     }
 
     private static boolean lacksData(Turn t) {
         return t.settings.data().present()
-                && t.s.ledger.filter(e -> !t.rules.holdsEverything(e, t.self())).isPresent();
+                && t.s.ledger
+                        .entry()
+                        .filter(e -> !t.rules.holdsEverything(e, t.self()))
+                        .isPresent();
     }
 
     /** A switchover or failback promises no loss, and the peer has the newest cold data. */
     private static boolean needsLastCopy(Turn t, OperatorAction action) {
         return t.settings.lastCopy()
                 && (action == OperatorAction.SWITCHOVER || action == OperatorAction.FALLBACK)
-                && t.s.ledger.filter(e -> e.assigned().equals(t.peer())).isPresent();
+                && t.s.ledger.entry().filter(e -> e.assigned().equals(t.peer())).isPresent();
     }
 
     private static boolean pinned(Turn t) {
-        return t.s.ledger.filter(e -> Pinning.byAnother(t, e)).isPresent();
+        return t.s.ledger.entry().filter(e -> Pinning.byAnother(t, e)).isPresent();
     }
 }

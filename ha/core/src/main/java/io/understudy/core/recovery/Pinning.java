@@ -21,18 +21,13 @@ final class Pinning {
 
     private Pinning() {}
 
-    static void noted(Turn t, Event.Voters voters) {
-        if (!voters.missing()) {
-            t.s.voterMissingSince = Optional.empty();
-        } else if (t.s.voterMissingSince.isEmpty()) {
-            t.s.voterMissingSince = Optional.of(t.now);
-        }
-    }
-
     /** Returns whether the holder is to be the only one that counts. */
     static boolean wanted(Turn t) {
         return t.settings.goesOn()
-                && t.s.voterMissingSince.filter(since -> t.reached(since.plus(AFTER))).isPresent();
+                && t.s.facts
+                        .voterMissingSince()
+                        .filter(since -> t.reached(since.plus(AFTER)))
+                        .isPresent();
     }
 
     /**
@@ -40,7 +35,8 @@ final class Pinning {
      * somebody wrote whom nobody answers would keep the other from serving, and help nobody.
      */
     static boolean toBeRecorded(Turn t) {
-        return wanted(t) && ReplicationKeeping.renewedSince(t, t.s.voterMissingSince.orElseThrow());
+        return wanted(t)
+                && ReplicationKeeping.renewedSince(t, t.s.facts.voterMissingSince().orElseThrow());
     }
 
     /**
@@ -48,8 +44,8 @@ final class Pinning {
      * than a lease that others know of, or they could serve before it has stopped.
      */
     static boolean mayShare(Turn t) {
-        boolean missing = t.settings.goesOn() && t.s.voterMissingSince.isPresent();
-        return !missing && !t.s.beyond;
+        boolean missing = t.settings.goesOn() && t.s.facts.voterMissingSince().isPresent();
+        return !missing && !t.s.lease.beyond();
     }
 
     /**
@@ -72,14 +68,14 @@ final class Pinning {
 
     /** While active: where no replication keeps the record, it is kept here. */
     static void duties(Turn t) {
-        LedgerEntry entry = t.s.ledger.orElseThrow();
+        LedgerEntry entry = t.s.ledger.entry().orElseThrow();
         if (t.settings.data().synchronous()) {
             return;
         }
         boolean alone = !forAll(t) || toBeRecorded(t);
         Set<NodeName> right = alone ? Set.of(t.self()) : both(t);
         boolean may = alone || mayShare(t);
-        if (may && !entry.inSync().equals(right) && t.ledgerIdle() && t.reached(t.s.ledgerDue)) {
+        if (may && !entry.inSync().equals(right) && t.ledgerIdle() && t.reached(t.s.ledger.due())) {
             t.writeLedger(entry.withInSync(right));
         }
     }
@@ -87,13 +83,13 @@ final class Pinning {
     /** An entry of this tenure is on a majority of disks, and no later epoch was promised there. */
     static void recorded(Turn t, LedgerEntry entry) {
         boolean alone = entry.inSync().equals(Set.of(t.self()));
-        boolean before = t.s.ledger.filter(e -> !e.inSync().equals(entry.inSync())).isPresent();
+        boolean before =
+                t.s.ledger.entry().filter(e -> !e.inSync().equals(entry.inSync())).isPresent();
         if (forAll(t) && before && alone) {
             tell(t);
         }
-        if (t.s.consentAsked.filter(entry::equals).isPresent()) {
-            t.s.consented = true;
-            t.s.leaseDue = Moment.earlier(t.s.leaseDue, t.now);
+        if (t.s.ledger.takeConsent(entry)) {
+            t.s.lease.askBy(t.now);
         }
     }
 
@@ -103,8 +99,12 @@ final class Pinning {
 
     private static boolean pinned(Turn t) {
         return t.s.ledger
-                .filter(e -> e.epoch().equals(t.s.epoch) && e.inSync().equals(Set.of(t.self())))
-                .filter(e -> t.rules.pinnedBy(e, t.s.shared))
+                .entry()
+                .filter(
+                        e ->
+                                e.epoch().equals(t.s.lease.epoch())
+                                        && e.inSync().equals(Set.of(t.self())))
+                .filter(e -> t.rules.pinnedBy(e, t.s.ledger.shared()))
                 .isPresent();
     }
 
@@ -112,8 +112,8 @@ final class Pinning {
     static boolean mayGoOn(Turn t) {
         return t.settings.goesOn()
                 && t.s.phase == Phase.ACTIVE
-                && t.s.granted
-                && !t.s.stopAfterwards
+                && t.s.ledger.granted()
+                && !t.s.move.stopping()
                 && t.rules.goesOn(pinned(t));
     }
 
@@ -122,24 +122,23 @@ final class Pinning {
         if (!mayGoOn(t) || !t.reached(due(t))) {
             return;
         }
-        t.s.validUntil = t.now.plus(t.s.right);
-        if (!t.s.beyond) {
-            t.s.beyond = true;
+        if (!t.s.lease.beyond()) {
             t.tell(EventCode.GOES_ON);
         }
-        t.add(new Effect.Guard(t.s.epoch, Optional.of(t.s.validUntil)));
+        t.s.lease.extendBeyond(t.now);
+        t.add(new Effect.Guard(t.s.lease.epoch(), Optional.of(t.s.lease.validUntil())));
         t.wakeBy(due(t));
     }
 
     /** With two fifths left: a renewal that is only a little late is waited for. */
     private static Moment due(Turn t) {
-        return t.s.validUntil.minus(Duration.ofNanos(t.s.right.toNanos() / 5 * 2));
+        return t.s.lease.validUntil().minus(Duration.ofNanos(t.s.lease.right().toNanos() / 5 * 2));
     }
 
     static void renewed(Turn t) {
-        forgetConsent(t);
-        if (t.s.beyond) {
-            t.s.beyond = false;
+        t.s.ledger.forgetConsent();
+        if (t.s.lease.beyond()) {
+            t.s.lease.backWithinLease();
             t.tell(EventCode.RENEWED_AGAIN);
         }
     }
@@ -150,18 +149,13 @@ final class Pinning {
      * tenure has begun. One that is stopping needs them for that alone.
      */
     static boolean consented(Turn t) {
-        if (!t.s.beyond || t.s.consented || t.s.phase != Phase.ACTIVE) {
+        if (!t.s.lease.beyond() || t.s.ledger.consented() || t.s.phase != Phase.ACTIVE) {
             return true;
         }
-        if (t.ledgerIdle() && t.reached(t.s.ledgerDue)) {
-            t.writeLedger(t.s.ledger.orElseThrow().withInSync(Set.of(t.self())));
-            t.s.consentAsked = t.s.ledgerCall.flatMap(Situation.LedgerCall::entry);
+        if (t.ledgerIdle() && t.reached(t.s.ledger.due())) {
+            t.writeLedger(t.s.ledger.entry().orElseThrow().withInSync(Set.of(t.self())));
+            t.s.ledger.awaitConsent();
         }
         return false;
-    }
-
-    static void forgetConsent(Turn t) {
-        t.s.consented = false;
-        t.s.consentAsked = Optional.empty();
     }
 }

@@ -48,7 +48,7 @@ final class PlannedMove {
     /** Moves without a look at the standby's backlog. No step and no ledger call may be open. */
     static void proceed(Turn t, Reason reason) {
         if (t.settings.lastCopy()) {
-            t.s.planned = Optional.of(reason);
+            t.s.move.plan(reason);
             t.execute(Step.LAST_COPY_CHECK);
         } else {
             Deactivation.begin(t, t.peer(), reason, false);
@@ -57,8 +57,8 @@ final class PlannedMove {
 
     /** The standby has caught up: the move goes on, and may turn back after the stop. */
     static void caughtUp(Turn t, Reason reason) {
-        t.s.reasonBeforeMove = Optional.of(t.s.ledger.orElseThrow().reason());
-        t.s.planned = Optional.of(reason);
+        t.s.move.allowTurningBack(t.s.ledger.entry().orElseThrow().reason());
+        t.s.move.plan(reason);
         if (t.settings.lastCopy()) {
             t.execute(Step.LAST_COPY_CHECK);
         }
@@ -71,26 +71,23 @@ final class PlannedMove {
 
     /** Returns whether a failed check is worth an event: automatic repetitions are not. */
     static boolean isNews(Turn t) {
-        return t.s.request.isPresent() || t.s.copyRetry == Retry.FREE;
+        return t.s.request.isPresent() || t.s.move.retry() == Retry.FREE;
     }
 
     /** A check has failed while the instance served. */
     static void postpone(Turn t, Refusal why) {
-        if (t.s.copyRetry == Retry.FREE) {
-            t.s.copyRetry = Retry.AFTER_PAUSE;
-        }
-        t.s.copyRetryDue = t.now.plus(t.timers().failedRetry());
+        t.s.move.postpone(t.now.plus(t.timers().failedRetry()));
         t.conclude(Optional.of(why));
     }
 
     /** Returns whether a move that nobody asked for may begin now. */
     static boolean mayRetry(Turn t) {
-        if (t.s.catchUp.isPresent()) {
+        if (t.s.move.catchUp().isPresent()) {
             return false;
         }
-        return switch (t.s.copyRetry) {
+        return switch (t.s.move.retry()) {
             case FREE -> true;
-            case AFTER_PAUSE -> t.reached(t.s.copyRetryDue);
+            case AFTER_PAUSE -> t.reached(t.s.move.retryDue());
             case NEVER -> false;
         };
     }
@@ -100,8 +97,7 @@ final class PlannedMove {
         if (outcome == StepOutcome.DONE) {
             return;
         }
-        t.s.planned = Optional.empty();
-        t.s.reasonBeforeMove = Optional.empty();
+        t.s.move.cancelPlan();
         if (isNews(t)) {
             tellFailure(t, Problems.of(t, Step.LAST_COPY_CHECK, outcome, problem));
         }
@@ -110,17 +106,17 @@ final class PlannedMove {
 
     /** Continues a move whose check has passed. Returns whether a move is still under way. */
     static boolean whileActive(Turn t) {
-        if (t.s.planned.isEmpty()) {
+        if (t.s.move.planned().isEmpty()) {
             return false;
         }
         if (!t.stepIdle() || !t.ledgerIdle()) {
             return true;
         }
-        Reason reason = t.s.planned.get();
-        t.s.planned = Optional.empty();
+        Reason reason = t.s.move.planned().get();
+        t.s.move.endPlan();
         Optional<Refusal> refusal = refusal(t);
         if (refusal.isPresent()) {
-            t.s.reasonBeforeMove = Optional.empty();
+            t.s.move.cancelPlan();
             t.conclude(refusal);
             return false;
         }
@@ -135,8 +131,7 @@ final class PlannedMove {
     /** Begins the outage. No step and no ledger call may be open. */
     static void stopServices(Turn t, Reason reason) {
         t.s.phase = Phase.DEACTIVATING;
-        t.s.stage = Stage.QUIESCE;
-        t.s.move = Optional.of(Deactivation.move(t, t.peer(), reason, false));
+        t.s.move.begin(Deactivation.move(t, t.peer(), reason, false), Stage.QUIESCE);
         t.tell(
                 EventCode.LAST_COPY_STARTED,
                 Map.of("node", t.self().value(), "to", t.peer().value()));
@@ -146,10 +141,10 @@ final class PlannedMove {
     /** Returns whether the services are down and the instance is not being given away. */
     static boolean copying(Turn t) {
         return t.s.phase == Phase.DEACTIVATING
-                && (t.s.stage == Stage.QUIESCE
-                        || t.s.stage == Stage.COPY
-                        || t.s.stage == Stage.TURN_BACK
-                        || t.s.stage == Stage.RESUME);
+                && (t.s.move.stage() == Stage.QUIESCE
+                        || t.s.move.stage() == Stage.COPY
+                        || t.s.move.stage() == Stage.TURN_BACK
+                        || t.s.move.stage() == Stage.RESUME);
     }
 
     static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
@@ -160,11 +155,11 @@ final class PlannedMove {
             copied(
                     t,
                     done ? Optional.empty() : Optional.of(Problems.of(t, step, outcome, problem)));
-        } else if (done && t.s.stage == Stage.RESUME) {
-            t.s.killedForCopy = step == Step.KILL;
+        } else if (done && t.s.move.stage() == Stage.RESUME) {
+            t.s.move.servicesStopped(step == Step.KILL);
         } else if (done) {
-            t.s.killedForCopy = step == Step.KILL;
-            t.s.stage = Stage.COPY;
+            t.s.move.servicesStopped(step == Step.KILL);
+            t.s.move.advanceTo(Stage.COPY);
             t.execute(Step.LAST_COPY);
         } else if (step == Step.KILL) {
             t.executeAgain(Step.KILL);
@@ -178,17 +173,16 @@ final class PlannedMove {
                 problem.or(() -> Active.refusal(t).map(refusal -> Problems.peerNotReady(t)));
         if (why.isPresent()) {
             tellFailure(t, why.get());
-            t.s.copyRetry = Retry.NEVER;
-            t.s.stage = Stage.RESUME;
+            t.s.move.resumeAfterCopy();
             return;
         }
         t.tell(EventCode.LAST_COPY_DONE, Map.of("node", t.self().value(), "to", t.peer().value()));
-        Deactivation.begin(t, t.peer(), t.s.move.orElseThrow().reason(), false);
-        t.s.quiesced = true;
+        Deactivation.begin(t, t.peer(), t.s.move.current().orElseThrow().reason(), false);
+        t.s.move.skipServiceStop();
     }
 
     private static void tellFailure(Turn t, String why) {
-        t.s.standbyBehind = false;
+        t.s.move.failed(false);
         t.tell(
                 EventCode.LAST_COPY_FAILED,
                 Map.of("node", t.self().value(), "to", t.peer().value(), "why", why));
@@ -196,72 +190,62 @@ final class PlannedMove {
 
     /** After a failed move: serves here again, or parks the instance if this node is stopping. */
     static void resume(Turn t) {
-        if (t.s.stopAfterwards) {
+        if (t.s.move.stopping()) {
             t.conclude(Optional.of(Refusal.STOPPING));
             Deactivation.begin(t, t.self(), Reason.GRACEFUL_SHUTDOWN, true);
-            t.s.quiesced = true;
+            t.s.move.skipServiceStop();
             return;
         }
         // Services that write while they start must not wait for a standby that is gone.
         boolean standbyGone =
                 t.settings.data() == Settings.Data.CONTINUE
-                        && !(t.s.heardByMain()
-                                && t.s.databases.stream().allMatch(DatabaseFacts::standbyAttached));
-        boolean restart = t.settings.data().present() && (t.s.killedForCopy || standbyGone);
+                        && !(t.s.facts.heardByMain()
+                                && t.s.facts.databases().stream()
+                                        .allMatch(DatabaseFacts::standbyAttached));
+        boolean restart = t.settings.data().present() && (t.s.move.databasesDown() || standbyGone);
         if (restart && !ReplicationKeeping.recordedAlone(t)) {
             return;
         }
         // If the database does not start again, the standby may lack what this tenure wrote.
-        t.s.inSyncBefore = restart ? Set.of(t.self()) : t.s.inSyncBefore;
-        t.s.reasonBeforeMove = Optional.empty();
+        if (restart) {
+            t.s.ledger.leaveInSync(Set.of(t.self()));
+        }
         t.s.phase = Phase.ACTIVATING;
-        t.s.stage = restart ? Stage.RECORD : Stage.DATABASE;
-        t.s.move = Optional.empty();
-        t.s.killedForCopy = false;
-        t.s.resuming = true;
+        t.s.move.beginResuming(restart ? Stage.RECORD : Stage.DATABASE);
     }
 
     /** The entry that withdraws the move, or that {@link #resume} asked for, was stored. */
     static void recorded(Turn t, LedgerEntry entry) {
-        if (t.s.ledger.filter(before -> before.inSync().contains(t.peer())).isPresent()) {
+        if (t.s.ledger.entry().filter(before -> before.inSync().contains(t.peer())).isPresent()) {
             t.tell(EventCode.UNPROTECTED, Map.of("node", t.peer().value()));
         }
-        t.learn(Optional.of(entry));
-        if (t.s.stage == Stage.TURN_BACK) {
-            t.s.stage = Stage.RESUME;
+        t.s.ledger.learn(Optional.of(entry));
+        if (t.s.move.stage() == Stage.TURN_BACK) {
+            t.s.move.advanceTo(Stage.RESUME);
         }
     }
 
     /** The services were started again after a failed move. */
     static void resumed(Turn t) {
-        t.s.resuming = false;
-        t.s.servicesOfBefore = true;
+        t.s.move.endResuming();
+        t.s.facts.servicesRestarted();
         t.tell(EventCode.MOVE_CANCELLED, Map.of("node", t.self().value()));
         t.conclude(
-                Optional.of(t.s.standbyBehind ? Refusal.STANDBY_BEHIND : Refusal.LAST_COPY_FAILED));
+                Optional.of(
+                        t.s.move.standbyBehind()
+                                ? Refusal.STANDBY_BEHIND
+                                : Refusal.LAST_COPY_FAILED));
     }
 
     /** This node must stop without a hand-over: it does not wait for the copy. */
     static void abandon(Turn t) {
-        if (copying(t) && t.s.stage == Stage.COPY) {
+        if (copying(t) && t.s.move.stage() == Stage.COPY) {
             // The next step cancels the copy.
             t.s.running = Optional.empty();
             t.conclude(Optional.of(Refusal.STOPPING));
             Deactivation.begin(t, t.self(), Reason.GRACEFUL_SHUTDOWN, true);
-        } else if (copying(t) && t.s.stage != Stage.TURN_BACK) {
-            t.s.stage = Stage.RESUME;
+        } else if (copying(t) && t.s.move.stage() != Stage.TURN_BACK) {
+            t.s.move.advanceTo(Stage.RESUME);
         }
-    }
-
-    /** Forgets everything that belongs to the tenure. */
-    static void reset(Turn t) {
-        t.s.planned = Optional.empty();
-        t.s.catchUp = Optional.empty();
-        t.s.reasonBeforeMove = Optional.empty();
-        t.s.standbyBehind = false;
-        t.s.quiesced = false;
-        t.s.killedForCopy = false;
-        t.s.resuming = false;
-        t.s.copyRetry = Retry.FREE;
     }
 }

@@ -34,8 +34,8 @@ final class Problems {
     /** Says what is observed to be wrong with databases and services; empty if nothing is. */
     static String seen(Turn t) {
         List<String> all = new ArrayList<>();
-        t.s.databases.forEach(d -> of(d).ifPresent(all::add));
-        t.s.present().forEach(f -> of(f).ifPresent(all::add));
+        t.s.facts.databases().forEach(d -> of(d).ifPresent(all::add));
+        t.s.facts.present().forEach(f -> of(f).ifPresent(all::add));
         return String.join(" ", all);
     }
 

@@ -1,11 +1,7 @@
 package io.understudy.core.recovery;
 
-import io.understudy.core.lease.Lease;
-import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
-import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -43,9 +39,7 @@ public final class Recovery {
     public Decision decide(Situation situation, Event event, Moment now) {
         Turn t = new Turn(settings, rules, situation.copy(), now);
         if (settings.alone()) {
-            // What was known of the other node while there was one counts no more.
-            t.s.contact = Contact.SILENT;
-            t.s.peer = Optional.empty();
+            t.s.facts.forgetPeer();
         }
         // The end of a lease goes before everything: after a pause of this process the first
         // event, whatever it is, must find out that the time is over.
@@ -85,9 +79,11 @@ public final class Recovery {
      */
     public boolean wouldReplaceHolder(Situation situation, Moment now) {
         Situation supposed = situation.copy();
-        supposed.contact = Contact.GONE;
-        supposed.lease = new Lease(supposed.lease.holder(), supposed.lease.epoch(), Duration.ZERO);
-        boolean held = supposed.phase == Phase.STANDBY && supposed.lease.isHeldBy(settings.peer());
+        supposed.facts.supposePeerGone();
+        supposed.lease.supposeExpired();
+        boolean held =
+                supposed.phase == Phase.STANDBY
+                        && supposed.lease.current().isHeldBy(settings.peer());
         return held && Claiming.obstacles(new Turn(settings, rules, supposed, now)).isEmpty();
     }
 
@@ -97,13 +93,19 @@ public final class Recovery {
      */
     public boolean awaitsRecordOfFailover(Situation situation) {
         return situation.phase == Phase.DEACTIVATING
-                && situation.stage == Stage.RECORD
-                && (situation.degraded.isPresent() || Situation.criticalFailed(situation.services))
-                && situation.move.filter(move -> move.to().equals(settings.peer())).isPresent()
-                && situation.heardByMain()
-                && situation.peer.filter(Event.PeerReport::able).isPresent()
+                && situation.move.stage() == Stage.RECORD
+                && (situation.degraded.isPresent()
+                        || Situation.criticalFailed(situation.facts.services()))
+                && situation
+                        .move
+                        .current()
+                        .filter(move -> move.to().equals(settings.peer()))
+                        .isPresent()
+                && situation.facts.heardByMain()
+                && situation.facts.peer().filter(Event.PeerReport::able).isPresent()
                 && situation
                         .ledger
+                        .entry()
                         .filter(entry -> entry.mayServe(settings.peer(), settings.data().present()))
                         .isPresent();
     }

@@ -40,14 +40,17 @@ final class ReplicationKeeping {
     private static boolean told(Turn t) {
         return t.settings.alone()
                 || !t.rules.believesOnlyWhatAnswers()
-                || t.s.databases.stream()
+                || t.s.facts.databases().stream()
                         .allMatch(d -> d.role() == DatabaseRole.PRIMARY && d.problem().isEmpty());
     }
 
     /** While only commits wait for the standby, only its databases count. */
     private static boolean standbyThere(Turn t) {
         return there(
-                t, t.s.replication == Replication.DATABASES_ONLY ? databases(t) : t.s.databases);
+                t,
+                t.s.replication == Replication.DATABASES_ONLY
+                        ? databases(t)
+                        : t.s.facts.databases());
     }
 
     private static boolean there(Turn t, List<DatabaseFacts> replicas) {
@@ -56,8 +59,8 @@ final class ReplicationKeeping {
         }
         boolean attached =
                 !replicas.isEmpty() && replicas.stream().allMatch(DatabaseFacts::standbyAttached);
-        boolean stalled = t.s.contact == Contact.SILENT && !caughtUp(replicas);
-        return attached && !stalled && t.s.contact != Contact.GONE;
+        boolean stalled = t.s.facts.contact() == Contact.SILENT && !caughtUp(replicas);
+        return attached && !stalled && t.s.facts.contact() != Contact.GONE;
     }
 
     private static boolean caughtUp(List<DatabaseFacts> replicas) {
@@ -70,7 +73,7 @@ final class ReplicationKeeping {
 
     /** Returns the replicas without the replicated directories. */
     private static List<DatabaseFacts> databases(Turn t) {
-        return t.s.databases.stream().filter(one -> !isDirectory(one)).toList();
+        return t.s.facts.databases().stream().filter(one -> !isDirectory(one)).toList();
     }
 
     private static boolean isDirectory(DatabaseFacts replica) {
@@ -80,7 +83,7 @@ final class ReplicationKeeping {
     /** Returns whether there are databases to protect, and a directory that is not caught up. */
     private static boolean filesLate(Turn t) {
         return !databases(t).isEmpty()
-                && t.s.databases.stream()
+                && t.s.facts.databases().stream()
                         .anyMatch(one -> isDirectory(one) && !one.standbyCaughtUp());
     }
 
@@ -92,11 +95,11 @@ final class ReplicationKeeping {
         observe(t);
         switch (t.s.replication) {
             case ALONE -> {
-                if (!t.s.ledger.orElseThrow().inSync().equals(Set.of(t.self()))) {
+                if (!t.s.ledger.entry().orElseThrow().inSync().equals(Set.of(t.self()))) {
                     // Of the time when it had no database.
                     t.s.replication = Replication.RECORDING_ALONE;
                     record(t, Set.of(t.self()));
-                } else if (mayJoin(t, filesLate(t) ? databases(t) : t.s.databases)) {
+                } else if (mayJoin(t, filesLate(t) ? databases(t) : t.s.facts.databases())) {
                     if (t.rules.joinsBeforeRecording()) {
                         join(t);
                     } else {
@@ -105,9 +108,9 @@ final class ReplicationKeeping {
                 }
             }
             case DATABASES_ONLY -> {
-                if ((gone(t) && mayGoAlone(t)) || Pinning.wanted(t) || t.s.beyond) {
+                if ((gone(t) && mayGoAlone(t)) || Pinning.wanted(t) || t.s.lease.beyond()) {
                     relax(t);
-                } else if (mayJoin(t, t.s.databases)) {
+                } else if (mayJoin(t, t.s.facts.databases())) {
                     join(t);
                 }
             }
@@ -158,7 +161,7 @@ final class ReplicationKeeping {
 
     /** The other node, or a voter, may have been taken away meanwhile. */
     private static void together(Turn t) {
-        if (t.settings.alone() || Pinning.toBeRecorded(t) || t.s.beyond) {
+        if (t.settings.alone() || Pinning.toBeRecorded(t) || t.s.lease.beyond()) {
             t.s.replication = Replication.RECORDING_ALONE;
             record(t, Set.of(t.self()));
         } else {
@@ -176,12 +179,12 @@ final class ReplicationKeeping {
         }
         Moment since = t.s.standbyGoneSince.get();
         // A stream that moves to the other path is waited for from then on, but not for ever.
-        Moment from = t.s.shiftedAt.filter(at -> at.isAfter(since)).orElse(since);
+        Moment from = t.s.facts.shiftedAt().filter(at -> at.isAfter(since)).orElse(since);
         Moment due =
                 Moment.earlier(
                         from.plus(t.timers().relaxAfter()),
                         since.plus(t.timers().relaxAfter()).plus(SHIFTING));
-        return t.s.contact == Contact.GONE
+        return t.s.facts.contact() == Contact.GONE
                 || t.settings.alone()
                 || t.reached(due) && renewedSince(t, since);
     }
@@ -192,12 +195,13 @@ final class ReplicationKeeping {
      * since then.
      */
     static boolean renewedSince(Turn t, Moment since) {
-        return !t.s.beyond && !t.s.validUntil.isBefore(since.plus(t.s.right));
+        return !t.s.lease.beyond()
+                && !t.s.lease.validUntil().isBefore(since.plus(t.s.lease.right()));
     }
 
     private static void record(Turn t, Set<NodeName> inSync) {
-        if (t.ledgerIdle() && t.reached(t.s.ledgerDue)) {
-            t.writeLedger(t.s.ledger.orElseThrow().withInSync(inSync));
+        if (t.ledgerIdle() && t.reached(t.s.ledger.due())) {
+            t.writeLedger(t.s.ledger.entry().orElseThrow().withInSync(inSync));
         }
     }
 
@@ -206,7 +210,7 @@ final class ReplicationKeeping {
      * record first. Returns whether it is; if not, sees to it.
      */
     static boolean recordedAlone(Turn t) {
-        boolean alone = t.s.ledger.orElseThrow().inSync().equals(Set.of(t.self()));
+        boolean alone = t.s.ledger.entry().orElseThrow().inSync().equals(Set.of(t.self()));
         if (alone && t.ledgerIdle()) {
             t.s.replication = Replication.ALONE;
             return true;
@@ -252,7 +256,7 @@ final class ReplicationKeeping {
     }
 
     static void recorded(Turn t, LedgerEntry entry) {
-        t.learn(Optional.of(entry));
+        t.s.ledger.learn(Optional.of(entry));
         boolean together = !entry.inSync().equals(Set.of(t.self()));
         if (t.s.replication == Replication.RECORDING_TOGETHER && together) {
             t.s.replication = Replication.TOGETHER;

@@ -33,7 +33,9 @@ final class ServiceFailover {
                 here.stream().filter(s -> hasFailed(t, s) && worksAtPeer(t, s)).findFirst();
         if (failed.isEmpty() || wouldLoseService(t)) {
             // It has recovered, or the standby is no better: a move that still waits is dropped.
-            t.s.catchUp = t.s.catchUp.filter(wait -> !isServiceFailure(wait.reason()));
+            if (t.s.move.catchUp().filter(wait -> isServiceFailure(wait.reason())).isPresent()) {
+                t.s.move.endWait();
+            }
         } else if (mayMove(t)) {
             if (PlannedMove.isNews(t)) {
                 String why = failed.get().problem().orElse(failed.get().name());
@@ -86,7 +88,7 @@ final class ServiceFailover {
     static boolean holdsBackFailback(Turn t) {
         boolean cameBack =
                 t.s.failedBackAt
-                        .filter(at -> t.s.claimingSince.isBefore(at.plus(AFTER_FAILBACK)))
+                        .filter(at -> t.s.lease.claimedAt().isBefore(at.plus(AFTER_FAILBACK)))
                         .isPresent();
         return wouldLoseService(t) || (cameBack && cameForFailure(t));
     }
@@ -116,7 +118,7 @@ final class ServiceFailover {
     }
 
     private static boolean cameForFailure(Turn t) {
-        return t.s.ledger.filter(entry -> isServiceFailure(entry.reason())).isPresent();
+        return t.s.ledger.entry().filter(entry -> isServiceFailure(entry.reason())).isPresent();
     }
 
     private static boolean isServiceFailure(Reason reason) {
@@ -129,11 +131,11 @@ final class ServiceFailover {
         Map<String, ServiceCondition> atPeer = atPeer(t);
         return atPeer.isEmpty()
                 ? List.of()
-                : t.s.services.stream().filter(s -> atPeer.containsKey(s.name())).toList();
+                : t.s.facts.services().stream().filter(s -> atPeer.containsKey(s.name())).toList();
     }
 
     private static Map<String, ServiceCondition> atPeer(Turn t) {
-        return t.s.peer.map(Event.PeerReport::onBoth).orElse(Map.of());
+        return t.s.facts.peer().map(Event.PeerReport::onBoth).orElse(Map.of());
     }
 
     private static boolean worksAtPeer(Turn t, ServiceFacts service) {

@@ -2,7 +2,6 @@ package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
 import java.time.Duration;
@@ -32,7 +31,7 @@ final class Standby {
 
     static void duties(Turn t) {
         LeaseKeeping.watch(t);
-        if (t.s.stopAfterwards) {
+        if (t.s.move.stopping()) {
             stop(t);
             return;
         }
@@ -50,7 +49,7 @@ final class Standby {
             return;
         }
         boolean runs =
-                t.s.databases.stream()
+                t.s.facts.databases().stream()
                         .anyMatch(
                                 d ->
                                         d.role() == DatabaseRole.STANDBY
@@ -65,7 +64,8 @@ final class Standby {
     /** A copy that has followed a later tenure than this node's own refuses the older number. */
     private static Epoch latestKnown(Turn t) {
 
-        return Epoch.later(Epoch.later(t.s.epoch, t.s.followed), t.s.lease.epoch());
+        return Epoch.later(
+                Epoch.later(t.s.lease.epoch(), t.s.followed), t.s.lease.current().epoch());
     }
 
     static void stopped(Turn t) {
@@ -80,11 +80,11 @@ final class Standby {
     }
 
     private static void readLedger(Turn t) {
-        boolean wanted = !t.s.ledgerKnown || t.reached(t.s.ledgerDue);
-        if (wanted && t.ledgerIdle() && t.s.everRead) {
-            t.s.ledgerDue = t.nextBeat(LEDGER_EVERY);
+        boolean wanted = !t.s.ledger.known() || t.reached(t.s.ledger.due());
+        if (wanted && t.ledgerIdle() && t.s.lease.everRead()) {
+            t.s.ledger.askAt(t.nextBeat(LEDGER_EVERY));
             boolean first = t.now.isBefore(t.sinceBeat(LEDGER_CALM).plus(LEDGER_EVERY));
-            if (first || !t.s.ledgerKnown || !settled(t)) {
+            if (first || !t.s.ledger.known() || !settled(t)) {
                 t.readLedger();
             }
         }
@@ -97,8 +97,8 @@ final class Standby {
      */
     private static boolean settled(Turn t) {
         return !t.settings.data().present()
-                && t.s.heardByMain()
-                && t.s.ledger.filter(entry -> !Pinning.byAnother(t, entry)).isPresent();
+                && t.s.facts.heardByMain()
+                && t.s.ledger.entry().filter(entry -> !Pinning.byAnother(t, entry)).isPresent();
     }
 
     private static void follow(Turn t) {
@@ -106,7 +106,7 @@ final class Standby {
             return;
         }
         boolean primaryHere =
-                t.s.databases.stream().anyMatch(d -> d.role() == DatabaseRole.PRIMARY);
+                t.s.facts.databases().stream().anyMatch(d -> d.role() == DatabaseRole.PRIMARY);
         if (primaryHere) {
             // Seen from before the last kill, perhaps: once, until it was looked at again.
             if (t.reached(t.s.followDue)) {
@@ -121,18 +121,18 @@ final class Standby {
         }
 
         boolean peerPrimary =
-                t.s.contact == Contact.HEARD
-                        && t.s.peer.filter(Event.PeerReport::databasePrimary).isPresent();
+                t.s.facts.contact() == Contact.HEARD
+                        && t.s.facts.peer().filter(Event.PeerReport::databasePrimary).isPresent();
         if (!peerPrimary) {
             t.s.peerPrimarySince = Optional.empty();
         }
-        if (!t.s.lease.isHeldBy(t.peer())
+        if (!t.s.lease.current().isHeldBy(t.peer())
                 || !peerPrimary
                 || !t.reached(t.s.followDue)
                 || comesUp(t)) {
             return;
         }
-        boolean anew = !t.s.followed.equals(t.s.lease.epoch());
+        boolean anew = !t.s.followed.equals(t.s.lease.current().epoch());
         boolean wanted =
                 Holding.handsOff(t) ? anew && Holding.mayFollow(t) : anew || copyTroubled(t);
         if (wanted) {
@@ -140,7 +140,7 @@ final class Standby {
             t.s.followDue = t.now.plus(FOLLOW_RETRY);
             t.s.followOutdated = false;
             t.tell(EventCode.RESYNC_STARTED);
-            t.execute(Step.DATABASE_STANDBY, t.s.lease.epoch());
+            t.execute(Step.DATABASE_STANDBY, t.s.lease.current().epoch());
         }
     }
 
@@ -152,13 +152,13 @@ final class Standby {
         if (t.s.peerPrimarySince.isEmpty()) {
             t.s.peerPrimarySince = Optional.of(t.now);
         }
-        boolean up = t.s.peer.filter(p -> p.phase() == Phase.ACTIVE).isPresent();
+        boolean up = t.s.facts.peer().filter(p -> p.phase() == Phase.ACTIVE).isPresent();
         return !up && !t.reached(t.s.peerPrimarySince.get().plus(START_FIRST));
     }
 
     private static boolean copyTroubled(Turn t) {
         boolean trouble =
-                t.s.databases.stream()
+                t.s.facts.databases().stream()
                         .anyMatch(
                                 d ->
                                         d.problem().isPresent()
@@ -177,13 +177,13 @@ final class Standby {
 
     static void stepEnded(
             Turn t, Step step, StepOutcome outcome, Epoch epoch, Optional<String> problem) {
-        if (step == Step.DATABASE_STOP && t.s.stopAfterwards) {
+        if (step == Step.DATABASE_STOP && t.s.move.stopping()) {
             if (outcome == StepOutcome.DONE) {
                 stopped(t);
             } else {
                 t.execute(Step.KILL);
             }
-        } else if (step == Step.KILL && t.s.stopAfterwards) {
+        } else if (step == Step.KILL && t.s.move.stopping()) {
             if (outcome == StepOutcome.DONE) {
                 stopped(t);
             } else {
@@ -199,10 +199,5 @@ final class Standby {
             }
             Fulfilment.copied(t, outcome);
         }
-    }
-
-    static void ledgerRead(Turn t, Optional<LedgerEntry> newest) {
-        t.learn(newest);
-        t.s.ledgerKnown = true;
     }
 }

@@ -43,34 +43,23 @@ final class TransitionTable {
                 "duties follow; a nudge makes the next read due now",
                 TransitionTable::wake);
         rows(ALL, EventKind.PEER_CONTACT, "noted", TransitionTable::contact);
-        rows(
-                ALL,
-                EventKind.PEER_REPORT,
-                "noted",
-                (t, e) -> t.s.peer = Optional.of((Event.PeerReport) e));
+        rows(ALL, EventKind.PEER_REPORT, "noted", (t, e) -> t.s.facts.take((Event.PeerReport) e));
         rows(
                 ALL,
                 EventKind.PEER_AWAY,
                 "noted: a peer that is away is not waited for after a start",
-                (t, e) -> t.s.peerAway = ((Event.PeerAway) e).away());
-        rows(
-                ALL,
-                EventKind.SERVICES,
-                "noted",
-                (t, e) -> {
-                    t.s.services = ((Event.Services) e).facts();
-                    t.s.servicesOfBefore = false;
-                });
+                (t, e) -> t.s.facts.take((Event.PeerAway) e));
+        rows(ALL, EventKind.SERVICES, "noted", (t, e) -> t.s.facts.take((Event.Services) e));
         rows(
                 ALL,
                 EventKind.DATABASES,
                 "noted",
-                (t, e) -> Active.databasesSeen(t, ((Event.Databases) e).facts()));
+                (t, e) -> t.s.facts.take((Event.Databases) e, t.stepIdle()));
         rows(
                 ALL,
                 EventKind.VOTERS,
                 "noted, and since when a voting member is missing",
-                (t, e) -> Pinning.noted(t, (Event.Voters) e));
+                (t, e) -> t.s.facts.take((Event.Voters) e, t.now));
         lease();
         ledger();
         steps();
@@ -93,7 +82,7 @@ final class TransitionTable {
                 watching,
                 EventKind.LEASE_ANSWERED,
                 "ignored: that tenure is over",
-                (t, e) -> t.s.leaseCall = Optional.empty());
+                (t, e) -> t.s.lease.dropCall());
         rows(
                 EnumSet.of(Phase.CLAIMING),
                 EventKind.LEASE_ANSWERED,
@@ -112,8 +101,8 @@ final class TransitionTable {
                 EventKind.LEDGER_READ,
                 "noted",
                 (t, e) -> {
-                    t.s.ledgerCall = Optional.empty();
-                    Standby.ledgerRead(t, ((Event.LedgerRead) e).newest());
+                    t.s.ledger.endCall();
+                    t.s.ledger.read(((Event.LedgerRead) e).newest());
                 });
         rows(
                 EnumSet.complementOf(EnumSet.of(Phase.STANDBY)),
@@ -125,13 +114,13 @@ final class TransitionTable {
                 EventKind.LEDGER_CLAIMED,
                 "granted and fit: record the tenure; else give the lease back",
                 (t, e) -> {
-                    Optional<Situation.LedgerCall> call = t.s.ledgerCall;
-                    t.s.ledgerCall = Optional.empty();
+                    Optional<LedgerState.Call> call = t.s.ledger.call();
+                    t.s.ledger.endCall();
                     boolean mine =
-                            call.flatMap(Situation.LedgerCall::claim)
-                                    .filter(t.s.epoch::equals)
+                            call.flatMap(LedgerState.Call::claim)
+                                    .filter(t.s.lease.epoch()::equals)
                                     .isPresent();
-                    if (mine && t.s.held) {
+                    if (mine && t.s.lease.held()) {
                         Claiming.claimed(t, ((Event.LedgerClaimed) e).claim());
                     }
                 });
@@ -189,8 +178,8 @@ final class TransitionTable {
                 EventKind.LEDGER_UNKNOWN,
                 "asked again soon, where still wanted",
                 (t, e) -> {
-                    t.s.ledgerCall = Optional.empty();
-                    t.s.ledgerDue = t.now.plus(Duration.ofMillis(100));
+                    t.s.ledger.endCall();
+                    t.s.ledger.askAt(t.now.plus(Duration.ofMillis(100)));
                 });
     }
 
@@ -292,7 +281,7 @@ final class TransitionTable {
                 (t, e) -> {
                     t.s.failedHere = Optional.empty();
                     t.s.mendDue = t.now;
-                    t.s.copyRetry = PlannedMove.Retry.FREE;
+                    t.s.move.allowRetry();
                 });
         rows(
                 EnumSet.of(Phase.ACTIVE),
@@ -304,9 +293,8 @@ final class TransitionTable {
                 EventKind.STOP,
                 "stop when the current operation has finished",
                 (t, e) -> {
-                    t.s.stopAfterwards = true;
-                    t.s.handOverAtStop = ((Event.Stop) e).handOver();
-                    if (!t.s.handOverAtStop) {
+                    t.s.move.requestStop(((Event.Stop) e).handOver());
+                    if (!t.s.move.handsOverAtStop()) {
                         PlannedMove.abandon(t);
                     }
                 });
@@ -344,38 +332,30 @@ final class TransitionTable {
     private static void nothing(Turn t, Event event) {}
 
     private static void wake(Turn t, Event event) {
-        if (((Event.Wake) event).nudged() && !t.s.held) {
-            t.s.leaseDue = t.now;
-            t.s.ledgerKnown = false;
+        if (((Event.Wake) event).nudged() && !t.s.lease.held()) {
+            t.s.lease.askAt(t.now);
+            t.s.ledger.invalidate();
         }
     }
 
     private static void contact(Turn t, Event event) {
         Event.PeerContact contact = (Event.PeerContact) event;
-        t.s.contact = contact.contact();
-        t.s.mainLost = contact.mainLost();
-        t.s.shiftedAt = contact.shifting() ? Optional.of(t.now) : t.s.shiftedAt;
-        if (contact.contact() == Contact.HEARD && !t.s.everHeard) {
-            t.s.everHeard = true;
-            // A peer whose turn it is has its time from when it is there.
-            t.s.leaseSince = t.s.lease.holder().isEmpty() ? t.now : t.s.leaseSince;
+        if (contact.contact() == Contact.HEARD && !t.s.facts.everHeard()) {
+            t.s.lease.peerAppeared(t.now);
         }
-        if (contact.contact() != Contact.HEARD) {
-            // What it last told was true of a process that may be gone.
-            t.s.peer = Optional.empty();
-        }
-        if (!t.s.heardByMain()) {
+        t.s.facts.take(contact, t.now);
+        if (!t.s.facts.heardByMain()) {
             LeaseKeeping.doubt(t);
         }
     }
 
     private static void ledgerAnswered(Turn t, Event event) {
-        t.s.ledgerCall = Optional.empty();
+        t.s.ledger.endCall();
     }
 
     private static void own(Turn t, Event.LedgerWritten event, Runnable then) {
-        t.s.ledgerCall = Optional.empty();
-        if (event.entry().epoch().equals(t.s.epoch)) {
+        t.s.ledger.endCall();
+        if (event.entry().epoch().equals(t.s.lease.epoch())) {
             then.run();
         }
     }
@@ -387,7 +367,7 @@ final class TransitionTable {
         }
         Situation.Running was = t.s.running.get();
         t.s.running = Optional.empty();
-        t.s.databaseDownLooks = 0;
+        t.s.facts.stepEnded();
         then.accept(was, event);
     }
 }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** One decision in the making: the copy that is being changed, the time, and the effects so far. */
 final class Turn {
@@ -58,18 +57,19 @@ final class Turn {
     }
 
     void tell(EventCode code) {
-        tell(code, Map.of("node", self().value(), "epoch", s.epoch.toString()));
+        tell(code, Map.of("node", self().value(), "epoch", s.lease.epoch().toString()));
     }
 
     /** Tells like {@link #tell(EventCode)}, with the reason of a planned move. */
     void tellOfTenure(EventCode code) {
-        tell(code, planned(Map.of("node", self().value(), "epoch", s.epoch.toString())));
+        tell(code, planned(Map.of("node", self().value(), "epoch", s.lease.epoch().toString())));
     }
 
     /** Returns these details with the reason of this tenure if it began by a planned move. */
     Map<String, String> planned(Map<String, String> details) {
         Map<String, String> all = new HashMap<>(details);
         s.ledger
+                .entry()
                 .map(e -> e.reason().name())
                 .filter(EventCode::isPlanned)
                 .ifPresent(reason -> all.put("reason", reason));
@@ -106,70 +106,39 @@ final class Turn {
     // Questions to voters and ledger; each keeps the rule of one outstanding call.
 
     boolean leaseIdle() {
-        return s.leaseCall.isEmpty();
+        return s.lease.call().isEmpty();
     }
 
     void readLease() {
-        s.leaseCall = Optional.of(new Situation.LeaseCall(now, Epoch.NONE, Duration.ZERO));
-        s.leaseDue = nextBeat(LeaseKeeping.READ_EVERY);
+        s.lease.beginCall(
+                new LeaseState.Call(now, Epoch.NONE, Duration.ZERO),
+                nextBeat(LeaseState.READ_EVERY));
         add(new Effect.ReadLease());
     }
 
     void holdLease() {
-        s.leaseCall = Optional.of(new Situation.LeaseCall(now, s.epoch, timers().right()));
-        s.leaseDue = nextBeat(timers().renewal());
-        add(new Effect.HoldLease(s.epoch, timers().lease()));
+        s.lease.beginCall(
+                new LeaseState.Call(now, s.lease.epoch(), timers().right()),
+                nextBeat(timers().renewal()));
+        add(new Effect.HoldLease(s.lease.epoch(), timers().lease()));
     }
 
     boolean ledgerIdle() {
-        return s.ledgerCall.isEmpty();
+        return s.ledger.call().isEmpty();
     }
 
     void readLedger() {
-        s.ledgerCall =
-                Optional.of(new Situation.LedgerCall(now, Optional.empty(), Optional.empty()));
-        s.ledgerAsked = now;
+        s.ledger.beginRead(now);
         add(new Effect.ReadLedger());
     }
 
     void claimLedger(Epoch epoch) {
-        s.ledgerCall =
-                Optional.of(new Situation.LedgerCall(now, Optional.of(epoch), Optional.empty()));
+        s.ledger.beginClaim(now, epoch);
         add(new Effect.ClaimLedger(epoch));
     }
 
-    /**
-     * Takes in what the ledger says of the turn. A turn that was there when this node first looked,
-     * and has not changed since, is older than this node's start.
-     */
-    void learn(Optional<LedgerEntry> newest) {
-        boolean same = s.ledger.map(Turn::turnOf).equals(newest.map(Turn::turnOf));
-        s.restarted = s.turnSeen ? s.restarted && same : newest.isPresent();
-        s.turnSeen = true;
-        s.ledger = newest;
-    }
-
-    private static String turnOf(LedgerEntry entry) {
-        return entry.assigned() + " " + entry.reason();
-    }
-
-    /**
-     * A write without an answer may have been stored, and a voter refuses two entries under one
-     * number: each write gets its own.
-     */
     void writeLedger(LedgerEntry wanted) {
-        boolean again = s.writtenEpoch.equals(wanted.epoch());
-        long number =
-                again ? Math.max(wanted.revision(), s.writtenRevision + 1) : wanted.revision();
-        LedgerEntry entry = wanted.atRevision(number);
-        s.writtenEpoch = entry.epoch();
-        s.writtenRevision = number;
-        if (!entry.inSync().equals(Set.of(self()))) {
-            s.shared = Optional.of(entry);
-        }
-        s.ledgerCall =
-                Optional.of(new Situation.LedgerCall(now, Optional.empty(), Optional.of(entry)));
-        add(new Effect.WriteLedger(entry));
+        add(new Effect.WriteLedger(s.ledger.beginWrite(now, wanted, self())));
     }
 
     boolean stepIdle() {
@@ -177,7 +146,7 @@ final class Turn {
     }
 
     void execute(Step step) {
-        execute(step, s.epoch);
+        execute(step, s.lease.epoch());
     }
 
     /** Repeats a step that did not succeed: soon, but not in a tight loop. */
