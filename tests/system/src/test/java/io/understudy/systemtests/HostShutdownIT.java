@@ -57,8 +57,10 @@ class HostShutdownIT {
         String file =
                 hosts.type(
                         ALPHA,
-                        GuidePair.curl(ALPHA, "configuration") + " -H 'Accept: application/yaml'");
-        JsonNode group = new YAMLMapper().readTree(file);
+                        "echo ---; "
+                                + GuidePair.curl(ALPHA, "configuration")
+                                + " -H 'Accept: application/yaml'");
+        JsonNode group = new YAMLMapper().readTree(file).get(0);
         ArrayNode services = group.withArray("/instances/0/services");
         services.addObject().put("name", "app").put("kind", "systemd").put("unit", "app.service");
         hosts.type(
