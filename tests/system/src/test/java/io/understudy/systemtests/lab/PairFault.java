@@ -22,6 +22,7 @@ enum PairFault {
     ARBITER_AND_NODE_LOST(PairFault::arbiterAndNodeLost),
     SERVER_KILLED(PairFault::serverKilled),
     ACTIVE_HOST_LOST(PairFault::activeHostLost),
+    SURVIVOR_PAUSES(PairFault::survivorPauses),
     STANDBY_AWAY(PairFault::standbyAway),
     BOTH_CRASH(PairFault::bothCrash),
     BOTH_REBOOT(PairFault::bothReboot);
@@ -38,8 +39,12 @@ enum PairFault {
 
     boolean appliesTo(LabArbiter arbiter) {
         return switch (arbiter) {
-            case GATEWAY, SHARE -> true;
-            case OPERATOR -> this != ARBITER_LOST && this != ARBITER_AND_NODE_LOST;
+            case GATEWAY -> true;
+            case SHARE -> this != SURVIVOR_PAUSES;
+            case OPERATOR ->
+                    this != ARBITER_LOST
+                            && this != ARBITER_AND_NODE_LOST
+                            && this != SURVIVOR_PAUSES;
             case FENCE -> this == ACTIVE_HOST_LOST;
         };
     }
@@ -118,6 +123,17 @@ enum PairFault {
             trial.recordOutage(trial.standby(), TAKEOVER);
         }
         pair.boot(trial.active());
+    }
+
+    /** The pause begins after the standby has seen the silence, and before it would ask. */
+    private static void survivorPauses(PairTrial trial) {
+        trial.lab().cutPower(trial.active());
+        Await.pass(Duration.ofMillis(2_100));
+        trial.lab().freeze(trial.standby());
+        Await.pass(trial.pair().lease());
+        trial.lab().thaw(trial.standby());
+        trial.awaitServedBy(trial.standby());
+        trial.pair().boot(trial.active());
     }
 
     /**
