@@ -12,6 +12,8 @@
 
 -spec start(binary()) -> ok.
 start(Host) ->
+    %% There is one SCRAM mechanism, and this hash would cover the bindings that begin_sasl/3 drops.
+    ejabberd_config:set_option({disable_sasl_scram_downgrade_protection, Host}, true),
     mod_understudy:add_hooks(Host, ?MODULE, [{c2s_handle_recv, on_receive, 10},
                                              {c2s_auth_result, on_result, 10}]).
 
@@ -22,14 +24,19 @@ checks_password_of(User) -> put(?MODULE, User).
 on_receive(#{stream_authenticated := true} = State, _Element, _Packet) ->
     State;
 on_receive(State, #xmlel{name = <<"auth">>} = Element, _Packet) ->
-    State#{understudy_sasl => {?NS_SASL, scram_identities(fxml:get_tag_cdata(Element))}};
+    begin_sasl(State, ?NS_SASL, fxml:get_tag_cdata(Element));
 on_receive(State, #xmlel{name = <<"authenticate">>} = Element, _Packet) ->
-    Message = fxml:get_subtag_cdata(Element, <<"initial-response">>),
-    State#{understudy_sasl => {?SASL2, scram_identities(Message)}};
+    begin_sasl(State, ?SASL2, fxml:get_subtag_cdata(Element, <<"initial-response">>));
 on_receive(#{understudy_sasl := {Profile, []}} = State, #xmlel{name = <<"response">>} = Element, _Packet) ->
     State#{understudy_sasl => {Profile, scram_identities(fxml:get_tag_cdata(Element))}};
 on_receive(State, _Element, _Packet) ->
     State.
+
+%% No -PLUS mechanism is offered, so a client that could bind the channel sends the flag "y"
+%% (RFC 5802, section 6). Newer versions of ejabberd reject that as long as they have a binding.
+begin_sasl(State, Profile, Message) ->
+    State#{understudy_sasl => {Profile, scram_identities(Message)},
+           sasl_channel_bindings => not_available}.
 
 %% Returns the local part of the identity in a GS2 header (RFC 5802, section 7), if there is one.
 scram_identities(Base64) ->
