@@ -77,7 +77,7 @@ public final class CastingMember {
         this.configured = configured;
         this.rules = rules;
         this.vote = new CastingVote(self, nodes.get(first ? 1 : 0), first, rules);
-        this.peer = new PeerTracker(facts.now());
+        this.peer = new PeerTracker(facts.now(), rules);
         this.record = record;
         this.facts = facts;
         this.nextRequest = facts.now();

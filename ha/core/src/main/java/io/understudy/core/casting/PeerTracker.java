@@ -25,6 +25,7 @@ final class PeerTracker {
     /** During a longer interruption the other host may have booted, and got an operator's order. */
     private static final Duration SILENCE_OUTLASTS = Duration.ofMinutes(1);
 
+    private final CastingRules rules;
     private Optional<CastingStatus> status = Optional.empty();
     private Optional<Moment> readyAt = Optional.empty();
     private Optional<Moment> withdrawnSince = Optional.empty();
@@ -39,7 +40,8 @@ final class PeerTracker {
     private boolean everHeard;
     private boolean hadGateway = true;
 
-    PeerTracker(Moment started) {
+    PeerTracker(Moment started, CastingRules rules) {
+        this.rules = rules;
         statusAt = started;
         heardAt = started;
         observedAt = started;
@@ -80,7 +82,7 @@ final class PeerTracker {
                         ? Arbiter.GATEWAY.keeperDelay()
                         : Arbiter.GATEWAY.otherDelay(facts.fenceTime());
         provenSilence |=
-                isUnbroken()
+                rules.mayAsk(isUnbroken())
                         && !gatewayAt.isBefore(heardAt.plus(wanted))
                         && !gatewayAt.isBefore(resumedAt.plus(wanted));
     }

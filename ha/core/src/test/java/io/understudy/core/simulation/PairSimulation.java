@@ -119,6 +119,11 @@ final class PairSimulation {
     private void loseANodeForGood() {
         pass(world.between(2_000, 3_000));
         settle();
+        PairNode keeper = alpha.casting.record.keeper().equals(alpha.id) ? alpha : beta;
+        if (keeper.instances.stream().noneMatch(instance -> instance.serving)) {
+            // It is about to give the vote away, and a gift to a dead node needs an operator.
+            return;
+        }
         PairNode survivor = faults.loseForGood().peer();
         BooleanSupplier serves =
                 () -> survivor.instances.stream().allMatch(PairInstance::acknowledgesWrites);
