@@ -25,7 +25,10 @@ public record TwoToOne(NodeName backup, NodeName first, NodeName second) {
         Map<NodeName, List<NodeName>> homes = new LinkedHashMap<>();
         for (GroupConfiguration group : groups) {
             List<NodeName> nodes = group.nodes();
-            homes.computeIfAbsent(nodes.get(1), backup -> new ArrayList<>()).add(nodes.get(0));
+            // A standalone group has no backup.
+            if (nodes.size() > 1) {
+                homes.computeIfAbsent(nodes.get(1), backup -> new ArrayList<>()).add(nodes.get(0));
+            }
         }
         List<TwoToOne> shapes = new ArrayList<>();
         homes.forEach(

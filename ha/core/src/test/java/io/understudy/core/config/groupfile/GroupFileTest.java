@@ -329,6 +329,14 @@ class GroupFileTest {
     }
 
     @Test
+    void aStandaloneGroupIsNoPartOfATwoToOneArrangement() {
+        String standalone = small("h", "gamma", "beta", 5433).replace("gamma, beta", "gamma");
+        Checked<List<GroupConfiguration>> read =
+                GroupFile.read(tree(small("g", "alpha", "beta", 5432) + standalone), CAMPUS);
+        assertEquals(List.of(), TwoToOne.among(read.orThrow()));
+    }
+
+    @Test
     void refusesANodeInTwoGroupsOtherwise() {
         assertEquals(
                 List.of("[1].nodes[0]"),
