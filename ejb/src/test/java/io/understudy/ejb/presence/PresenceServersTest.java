@@ -29,6 +29,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -484,6 +485,23 @@ class PresenceServersTest {
             assertThrows(ConnectException.class, () -> present("mover", A));
             bench.servers().sendUsersHome();
             assertTrue(guest.await("<see-other-host.*?</").contains(address(B) + ":"));
+        }
+    }
+
+    @Test
+    void aSessionAtAnAddressThatHasLeftGetsASecondToAcknowledgeItsMessages() throws Exception {
+        bench.add("writer", B);
+        bench.add("reader", A);
+        try (BareStream writer = present("writer", B);
+                BareStream reader = present("reader", A)) {
+            writer.message("reader", "1", "unacknowledged");
+            reader.nextText();
+            long leftAt = System.nanoTime();
+            assertTrue(bench.say(ALPHA, A, ServedHomes.Stage.LEFT));
+            reader.await("<reset");
+            assertTrue(
+                    Duration.ofNanos(System.nanoTime() - leftAt).toMillis() >= 1000,
+                    "Smack does not resume after a stream error, and would get the message again");
         }
     }
 

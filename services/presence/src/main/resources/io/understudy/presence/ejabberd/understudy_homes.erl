@@ -252,18 +252,20 @@ wave(Most) ->
     Marked = ets:fun2ms(fun(#here{pid = Pid, going = To}) when is_map(To) -> {Pid, To} end),
     case Most > 0 andalso ets:select(?MODULE, Marked, Most) of
         {Sessions, _More} ->
-            Deadline = erlang:monotonic_time(millisecond) + ?PARTING_MILLIS,
-            [set(Pid, #here.going, sent) andalso (Pid ! {understudy_leave, To, Deadline})
-             || {Pid, To} <- Sessions];
+            [set(Pid, #here.going, sent) andalso leave(Pid, To) || {Pid, To} <- Sessions];
         _None -> ok
     end,
     going().
 
 %% The local address of a WebSocket is not known.
 cut(Address) ->
-    [Pid ! {understudy_end, xmpp:serr_reset()}
+    [leave(Pid, nowhere)
      || #here{pid = Pid, address = Own} <- ets:tab2list(?MODULE),
         Own == Address orelse Own == websocket].
+
+%% Smack does not resume after a stream error, so it would get unacknowledged messages again.
+leave(Pid, To) ->
+    Pid ! {understudy_leave, To, erlang:monotonic_time(millisecond) + ?PARTING_MILLIS}.
 
 end_inactive() ->
     Why = xmpp:serr_policy_violation(<<"Dual registration is off here">>, <<"en">>),
@@ -280,13 +282,14 @@ info(State, {understudy_password, Scram}) ->
 info(#{jid := Jid} = State, understudy_removed) ->
     is_map_key(pres_last, State) andalso part(Jid),
     {stop, ejabberd_c2s:send(State, xmpp:serr_not_authorized())};
-info(State, {understudy_leave, #{<<"host">> := Host, <<"port">> := Port}, Deadline} = Leave) ->
+info(State, {understudy_leave, To, Deadline} = Leave) ->
     Late = erlang:monotonic_time(millisecond) > Deadline,
     case Late orelse understudy_streams:is_settled(State) of
-        true when map_get(conn, State) == websocket ->
-            %% The redirect names a TCP port. A web client returns to its own URL.
+        true when To == nowhere; map_get(conn, State) == websocket ->
+            %% A redirect names a TCP port. A web client returns to its own URL.
             {stop, ejabberd_c2s:send(State, xmpp:serr_reset())};
         true ->
+            #{<<"host">> := Host, <<"port">> := Port} = To,
             {stop, ejabberd_c2s:send(State, xmpp:serr_see_other_host({place(Host), Port}))};
         false ->
             erlang:send_after(?LOOK_MILLIS, self(), Leave),
