@@ -36,10 +36,9 @@ class PairSimulationTest {
     @EnumSource
     void everyScheduleIsSafeAndEndsRedundant(Scenario scenario) {
         Long replay = Long.getLong("understudy.seed");
+        long count = Long.getLong("understudy.pair-seeds", 200);
         LongStream seeds =
-                replay == null
-                        ? LongStream.rangeClosed(1, Long.getLong("understudy.pair-seeds", 200))
-                        : LongStream.of(replay);
+                replay == null ? LongStream.rangeClosed(1, count) : LongStream.of(replay);
         Set<Cause> seen = ConcurrentHashMap.newKeySet();
         List<String> violations =
                 seeds.parallel()
@@ -77,7 +76,13 @@ class PairSimulationTest {
                 scenario == Scenario.SPLIT
                         ? Set.of(Cause.ORDERED, Cause.SPLIT_WON, Cause.SPLIT_SETTLED)
                         : Set.of(Cause.WON, Cause.RECEIVED);
-        assertTrue(replay != null || seen.containsAll(expected), seen::toString);
+        // A short run may miss a rare transition, which later schedules must then reach.
+        for (long seed = count + 1; replay == null && !seen.containsAll(expected); seed++) {
+            assertTrue(seed <= MUTANT_SEEDS, seen::toString);
+            PairSimulation sim = new PairSimulation(seed, scenario, CastingMutant.NONE, false);
+            assertEquals(Optional.empty(), violation(sim::run), "seed " + seed);
+            seen.addAll(sim.causes);
+        }
     }
 
     @ParameterizedTest
