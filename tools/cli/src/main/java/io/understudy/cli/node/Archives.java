@@ -3,9 +3,11 @@ package io.understudy.cli.node;
 import io.understudy.cli.archive.ArchiveMaker;
 import io.understudy.cli.archive.ClassArchive;
 import io.understudy.cli.archive.ClassLists;
+import io.understudy.cli.archive.MemoryFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -54,9 +56,19 @@ final class Archives {
                 directory, "server", List.of("-jar", distribution.payara().toString()), jars);
     }
 
-    /** Returns where a process notes what it loads. */
+    /**
+     * Returns where a process notes what it loads. A JVM stops all its threads behind a blocked
+     * write to this file, so it is not on a disk if that can be avoided.
+     */
     static Path classes(Path run) {
-        return run.resolve("tmp").resolve("classes");
+        return ClassList.IN_MEMORY
+                .map(MemoryFile::path)
+                .orElse(run.resolve("tmp").resolve("classes"));
+    }
+
+    /** Created on first use: only a launcher needs it. */
+    private static final class ClassList {
+        static final Optional<MemoryFile> IN_MEMORY = MemoryFile.create();
     }
 
     /**
