@@ -8,6 +8,7 @@ import static io.understudy.ejb.presence.PresenceBench.address;
 import static io.understudy.ejb.presence.PresenceBench.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,12 +25,13 @@ import io.understudy.presence.bench.ChatSite;
 import io.understudy.presence.bench.SmackUser;
 import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.view.UserHome;
+import java.io.EOFException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -46,6 +48,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two real ejabberds on one database, with the test in the place of their nodes. */
 @Tag("servers")
@@ -483,25 +487,30 @@ class PresenceServersTest {
                 back.await("<reset");
             }
             assertThrows(ConnectException.class, () -> present("mover", A));
+            guest.say("<a xmlns='urn:xmpp:sm:3' h='%d'/>".formatted(guest.handled()));
             bench.servers().sendUsersHome();
             assertTrue(guest.await("<see-other-host.*?</").contains(address(B) + ":"));
         }
     }
 
-    @Test
-    void aSessionAtAnAddressThatHasLeftGetsASecondToAcknowledgeItsMessages() throws Exception {
+    /** Smack and profanity resume after a broken connection, but not after the end of a stream. */
+    @ParameterizedTest
+    @EnumSource(names = {"LEAVES", "LEFT"})
+    void aSessionThatLeavesWithUnacknowledgedMessagesIsDisconnectedSoThatItResumes(
+            ServedHomes.Stage stage) throws Exception {
         bench.add("writer", B);
-        bench.add("reader", A);
+        bench.add("slow", A);
         try (BareStream writer = present("writer", B);
-                BareStream reader = present("reader", A)) {
-            writer.message("reader", "1", "unacknowledged");
+                BareStream reader = present("slow", A)) {
+            writer.message("slow", "1", "unacknowledged");
             reader.nextText();
-            long leftAt = System.nanoTime();
-            assertTrue(bench.say(ALPHA, A, ServedHomes.Stage.LEFT));
-            reader.await("<reset");
-            assertTrue(
-                    Duration.ofNanos(System.nanoTime() - leftAt).toMillis() >= 1000,
-                    "Smack does not resume after a stream error, and would get the message again");
+
+            until("the session is gone", () -> bench.say(ALPHA, A, stage));
+
+            IOException end =
+                    assertThrows(
+                            IOException.class, () -> reader.await("<stream:error|</stream:stream"));
+            assertInstanceOf(EOFException.class, end.getCause());
         }
     }
 

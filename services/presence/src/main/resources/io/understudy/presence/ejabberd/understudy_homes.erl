@@ -263,7 +263,6 @@ cut(Address) ->
      || #here{pid = Pid, address = Own} <- ets:tab2list(?MODULE),
         Own == Address orelse Own == websocket].
 
-%% Smack does not resume after a stream error, so it would get unacknowledged messages again.
 leave(Pid, To) ->
     Pid ! {understudy_leave, To, erlang:monotonic_time(millisecond) + ?PARTING_MILLIS}.
 
@@ -282,15 +281,21 @@ info(State, {understudy_password, Scram}) ->
 info(#{jid := Jid} = State, understudy_removed) ->
     is_map_key(pres_last, State) andalso part(Jid),
     {stop, ejabberd_c2s:send(State, xmpp:serr_not_authorized())};
+%% Smack and libstrophe do not resume after a stream error, so they would get unacknowledged
+%% messages again. After a broken connection they report what they have handled.
 info(State, {understudy_leave, To, Deadline} = Leave) ->
     Late = erlang:monotonic_time(millisecond) > Deadline,
-    case Late orelse understudy_streams:is_settled(State) of
+    case understudy_streams:is_settled(State) of
         true when To == nowhere; map_get(conn, State) == websocket ->
             %% A redirect names a TCP port. A web client returns to its own URL.
             {stop, ejabberd_c2s:send(State, xmpp:serr_reset())};
         true ->
             #{<<"host">> := Host, <<"port">> := Port} = To,
             {stop, ejabberd_c2s:send(State, xmpp:serr_see_other_host({place(Host), Port}))};
+        false when Late ->
+            ejabberd_c2s:close(self(), closed),
+            ejabberd_c2s:stop_async(self()),
+            {stop, State#{mgmt_timeout => 0}};
         false ->
             erlang:send_after(?LOOK_MILLIS, self(), Leave),
             {stop, State#{understudy_leaving => true}}
