@@ -25,7 +25,7 @@ import { hint, state, table } from "./format.js";
 const MAX_ROWS = 12;
 /** @type {Record<string, string>} */
 const TONES = {
-  RUNNING: "good", PRIMARY: "good", STANDBY: "good", STARTING: "busy", RESYNCING: "busy", DOWN: "alarm", FAILED: "alarm",
+  RUNNING: "good", PRIMARY: "good", STANDBY: "good", STARTING: "busy", RESYNCING: "busy", FROZEN: "alarm", DOWN: "alarm", FAILED: "alarm",
 };
 const WORST_FIRST = ["alarm", "warn", "busy", "good", "quiet"];
 

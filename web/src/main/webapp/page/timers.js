@@ -11,7 +11,7 @@ import { duration, has, t } from "./text.js";
 
 // In the order in which somebody asks: who takes over when, what counts as down, how long a step may take, clients.
 const PARTS = {
-  lease: ["lease", "renew-every", "lease-margin", "relax-after"],
+  lease: ["lease", "renew-every", "lease-margin", "manager-timeout", "freeze-limit", "relax-after"],
   service: ["service-delay", "probe-interval", "probe-limit"],
   step: ["start-limit", "stop-limit", "hand-over-limit", "failed-retry", "fallback-healthy"],
   client: ["relogin-least", "relogin-most"],

@@ -275,7 +275,7 @@
 - at: 0.instances.0.hooks.at-night
   write: {run: [/x]}
   says:
-    - "[0].instances[0].hooks.at-night is an unknown key: remove it (known: before-start, after-start, before-stop, after-stop)"
+    - "[0].instances[0].hooks.at-night is an unknown key: remove it (known: before-start, after-start, after-resume, before-stop, after-stop)"
 - at: 0.instances.0.hooks.after-stop.run
   says:
     - "[0].instances[0].hooks.after-stop.run is missing: write the command as a list, like [\"/etc/dns-update\"]"

@@ -103,6 +103,7 @@ record CastingSubsystem(
                                 .loop(name)
                                 .filter(InstanceLoop::awaitsRecordOfFailover)
                                 .isPresent(),
+                this::postToAll,
                 () -> startAloneAfter(settings));
     }
 
@@ -123,6 +124,7 @@ record CastingSubsystem(
     @Override
     public void changed(MembershipPhase before, MembershipRecord record) {
         recoveries.reconfigure();
+        postToAll(new Event.CastingVote(false));
         wakeInstances();
         boolean votes = record.phase().witnessVotes();
         if (votes != before.witnessVotes() && record.coordinator().equals(self)) {
@@ -131,7 +133,11 @@ record CastingSubsystem(
     }
 
     private void wakeInstances() {
-        recoveries.loops().values().forEach(loop -> loop.post(new Event.Wake(true)));
+        postToAll(new Event.Wake(true));
+    }
+
+    private void postToAll(Event event) {
+        recoveries.loops().values().forEach(loop -> loop.post(event));
     }
 
     private boolean couldServe() {

@@ -2,9 +2,11 @@ package io.understudy.cluster.casting;
 
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.recovery.Event;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -15,6 +17,8 @@ import java.util.function.Supplier;
  * @param couldServe whether this node would start an instance if it had a majority
  * @param failingOver whether an instance has failed here and waits for the ledger to record its
  *     move
+ * @param instances takes an event for every instance, before what it announces takes effect; must
+ *     not block
  * @param startAloneAfter how long a node that has started waits for the other; empty: for ever
  */
 public record CastingHost(
@@ -22,4 +26,5 @@ public record CastingHost(
         Arbitration arbitration,
         BooleanSupplier couldServe,
         Predicate<InstanceName> failingOver,
+        Consumer<Event> instances,
         Supplier<Optional<Duration>> startAloneAfter) {}

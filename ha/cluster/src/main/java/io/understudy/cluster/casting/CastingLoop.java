@@ -22,6 +22,7 @@ import io.understudy.core.lease.LeaseQuorum;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
+import io.understudy.core.recovery.Event;
 import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
 import java.io.IOException;
@@ -146,11 +147,19 @@ final class CastingLoop {
             leases.revoke(host.failingOver());
         }
         if (peering.suffrage().barred().isEmpty()) {
-            member.nextTransition().ifPresent(transition -> disk.run(() -> write(transition)));
+            member.nextTransition().ifPresent(this::begin);
             member.nextRequest().ifPresent(request -> arbiter.run(() -> ask(request)));
             poll();
         }
         notifyAll();
+    }
+
+    private void begin(Transition transition) {
+        host.instances().accept(new Event.CastingVote(member.presumesPeerLost(transition)));
+        if (member.mayLoseHistory(transition)) {
+            host.instances().accept(new Event.HistoryLost());
+        }
+        disk.run(() -> write(transition));
     }
 
     /** Polls without waiting for the interval. Does not block. */
@@ -217,6 +226,10 @@ final class CastingLoop {
                 closed ? Optional.of(node.name() + " is stopping.") : peering.suffrage().barred();
         if (refusal.isPresent()) {
             throw new PeerRefusal(refusal.get());
+        }
+        if (theirs.neverJoined()) {
+            // It can join this node's term without a transition here, but not without a poll.
+            host.instances().accept(new Event.HistoryLost());
         }
         if (lastAnswer.filter(known -> known.record().equals(theirs)).isEmpty()) {
             hurry();

@@ -14,6 +14,7 @@ import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
 import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.lease.LeaseQuorum;
+import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.lease.LeaseSummary;
 import io.understudy.core.lease.LeaseVoter;
 import io.understudy.core.lease.Leases;
@@ -27,6 +28,8 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,7 +142,7 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
     public synchronized void start() {
         sending = true;
         connect();
-        datagrams.listen(this::answerDatagram, this::answered);
+        datagrams.listen(new Datagrams());
         new NamedThreads("understudy-leases-" + self).startUrgent(this::send);
     }
 
@@ -167,9 +170,29 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
         change(() -> member.useVoters(Set.copyOf(next)));
     }
 
-    /** Returns the longest lease that this voter may have given. */
+    /** Returns the longest lease that this voter may have given, with the guard's renewals. */
     public Duration longest() {
-        return locked(() -> member.voter().orElseThrow().longest());
+        return locked(
+                () -> {
+                    LeaseVoter voter = member.voter().orElseThrow();
+                    return Collections.max(List.of(voter.longest(), voter.reservedFor(now())));
+                });
+    }
+
+    /** As {@link LeaseMember#delegate}. */
+    public Optional<LeaseRenewal.Entry> delegate(InstanceName instance, Moment until) {
+        return locked(() -> member.delegate(instance, until, now()));
+    }
+
+    /** Returns the IP addresses of the other voters. */
+    public Map<NodeName, String> otherVoters() {
+        Map<NodeName, String> others = new HashMap<>();
+        for (NodeName voter : voters) {
+            if (!voter.equals(self)) {
+                datagrams.address(voter).ifPresent(address -> others.put(voter, address));
+            }
+        }
+        return others;
     }
 
     /** As {@link Leases#read}; the stage completes on any thread, and must not be held up. */
@@ -337,9 +360,25 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
         }
     }
 
-    private Optional<LeaseAnswer> answerDatagram(LeaseList list) {
-        boolean known = admitted.getOrDefault(list.node(), 0L) == list.number().life();
-        return known && !isRemoved(list.node()) ? Optional.of(take(list)) : Optional.empty();
+    private final class Datagrams implements ListDatagrams.Receiver {
+
+        @Override
+        public Optional<LeaseAnswer> list(LeaseList list) {
+            boolean known = admitted.getOrDefault(list.node(), 0L) == list.number().life();
+            return known && !isRemoved(list.node()) ? Optional.of(take(list)) : Optional.empty();
+        }
+
+        @Override
+        public void answer(LeaseAnswer answer) {
+            answered(answer);
+        }
+
+        @Override
+        public Optional<LeaseRenewal.Answer> renewal(NodeName node, LeaseRenewal renewal) {
+            return isRemoved(node)
+                    ? Optional.empty()
+                    : locked(() -> member.voter().map(voter -> voter.renew(node, renewal, now())));
+        }
     }
 
     private boolean isRemoved(NodeName other) {

@@ -5,28 +5,19 @@ import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
+import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.node.NodeName;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Lists and answers as signed datagrams on {@code cluster.port}, beside a connection that is
@@ -38,21 +29,22 @@ final class ListDatagrams implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(ListDatagrams.class.getName());
 
-    /** No datagram is larger; a list that is goes by its connection alone. */
-    private static final int MOST = 60_000;
-
-    private static final int SIGNATURE = 32;
-    private static final byte LIST = 1;
-    private static final byte ANSWER = 2;
-
     private final NodeName self;
     private final Map<NodeName, InetSocketAddress> addresses = new ConcurrentHashMap<>();
-    private final Map<SocketAddress, NodeName> members = new ConcurrentHashMap<>();
-    private final Mac mac;
+    private final Map<InetAddress, NodeName> members = new ConcurrentHashMap<>();
+    private final SignedDatagrams format;
     private final DatagramChannel socket;
 
-    private interface Content {
-        void writeTo(DataOutputStream out) throws IOException;
+    /** Takes what has arrived. */
+    interface Receiver {
+
+        /** Returns the answer to a list; empty: it gets none. */
+        Optional<LeaseAnswer> list(LeaseList list);
+
+        void answer(LeaseAnswer answer);
+
+        /** Returns the answer to a renewal from the guard of {@code node}; empty: it gets none. */
+        Optional<LeaseRenewal.Answer> renewal(NodeName node, LeaseRenewal renewal);
     }
 
     /**
@@ -63,15 +55,7 @@ final class ListDatagrams implements AutoCloseable {
     ListDatagrams(NodeConfiguration node, Secret secret) throws IOException {
         self = node.name();
         addMembers(node);
-        try {
-            mac = Mac.getInstance("HmacSHA256");
-            mac.init(
-                    new SecretKeySpec(
-                            secret.derive("lists 1 of cluster " + node.clusterName()),
-                            "HmacSHA256"));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
-        }
+        format = new SignedDatagrams(node, secret);
         socket = DatagramChannel.open();
         try {
             socket.bind(addresses.get(self));
@@ -84,60 +68,53 @@ final class ListDatagrams implements AutoCloseable {
         }
     }
 
-    /**
-     * Begins to listen, on a thread of its own.
-     *
-     * @param lists answers a list; empty: it gets no answer
-     */
-    void listen(Function<LeaseList, Optional<LeaseAnswer>> lists, Consumer<LeaseAnswer> answers) {
+    /** Begins to listen, on a thread of its own. */
+    void listen(Receiver receiver) {
         new NamedThreads("understudy-leases-" + self + "-datagrams")
-                .startUrgent(() -> receive(lists, answers));
+                .startUrgent(() -> receive(receiver));
+    }
+
+    /** Returns a member's IP address; empty if its name did not resolve. */
+    Optional<String> address(NodeName member) {
+        return Optional.ofNullable(addresses.get(member))
+                .map(InetSocketAddress::getAddress)
+                .map(InetAddress::getHostAddress);
     }
 
     void addMembers(NodeConfiguration node) {
         for (NodeConfiguration.Member member : node.members()) {
             InetSocketAddress address = new InetSocketAddress(member.address(), node.clusterPort());
             addresses.put(member.name(), address);
-            members.put(address, member.name());
-        }
-    }
-
-    /** Sends a list to a voter; it may be lost. */
-    void send(NodeName voter, LeaseList list) {
-        send(voter, LIST, out -> VoteWire.write(out, list, Optional.empty()));
-    }
-
-    private void send(NodeName to, byte kind, Content content) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            bytes.write(kind);
-            content.writeTo(new DataOutputStream(bytes));
-            bytes.write(sign(self, to, bytes.toByteArray()));
-            if (bytes.size() <= MOST) {
-                socket.send(ByteBuffer.wrap(bytes.toByteArray()), addresses.get(to));
+            if (!address.isUnresolved()) {
+                members.put(address.getAddress(), member.name());
             }
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "No datagram about leases went to " + to, e);
         }
     }
 
-    private void receive(
-            Function<LeaseList, Optional<LeaseAnswer>> lists, Consumer<LeaseAnswer> answers) {
-        ByteBuffer buffer = ByteBuffer.allocate(MOST);
+    /** Sends a list to a voter; it may be lost, and one that is too large is not sent. */
+    void send(NodeName voter, LeaseList list) {
+        try {
+            socket.send(
+                    format.write(
+                            voter,
+                            SignedDatagrams.LIST,
+                            out -> VoteWire.write(out, list, Optional.empty())),
+                    addresses.get(voter));
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "No datagram about leases went to " + voter, e);
+        }
+    }
+
+    private void receive(Receiver receiver) {
+        ByteBuffer buffer = ByteBuffer.allocate(SignedDatagrams.MOST);
         while (true) {
             try {
-                NodeName from = members.get(socket.receive(buffer.clear()));
-                Optional<DataInputStream> in = signed(from, buffer);
-                if (in.isEmpty()) {
-                    continue;
-                }
-                if (in.get().readByte() == LIST) {
-                    lists.apply(VoteWire.readList(in.get(), from, Optional.empty()))
-                            .ifPresent(
-                                    answer ->
-                                            send(from, ANSWER, out -> VoteWire.write(out, answer)));
-                } else {
-                    answers.accept(VoteWire.readAnswer(in.get(), from));
+                InetSocketAddress source = (InetSocketAddress) socket.receive(buffer.clear());
+                NodeName from = members.get(source.getAddress());
+                Optional<DataInputStream> in =
+                        from == null ? Optional.empty() : format.read(from, buffer);
+                if (in.isPresent()) {
+                    take(in.get(), from, source, receiver);
                 }
             } catch (ClosedChannelException closed) {
                 return;
@@ -147,23 +124,33 @@ final class ListDatagrams implements AutoCloseable {
         }
     }
 
-    /** Returns what a member has signed for this one; empty for all else. */
-    private Optional<DataInputStream> signed(NodeName from, ByteBuffer received) {
-        int length = received.position() - SIGNATURE;
-        if (from == null || length <= 0) {
-            return Optional.empty();
-        }
-        byte[] content = Arrays.copyOf(received.array(), length);
-        byte[] given = Arrays.copyOfRange(received.array(), length, received.position());
-        return MessageDigest.isEqual(given, sign(from, self, content))
-                ? Optional.of(new DataInputStream(new ByteArrayInputStream(content)))
-                : Optional.empty();
-    }
-
-    private byte[] sign(NodeName from, NodeName to, byte[] content) {
-        synchronized (mac) {
-            mac.update((from + ">" + to + " ").getBytes(StandardCharsets.UTF_8));
-            return mac.doFinal(content);
+    private void take(DataInputStream in, NodeName from, SocketAddress source, Receiver receiver)
+            throws IOException {
+        byte kind = in.readByte();
+        if (kind == SignedDatagrams.LIST) {
+            Optional<LeaseAnswer> answer =
+                    receiver.list(VoteWire.readList(in, from, Optional.empty()));
+            if (answer.isPresent()) {
+                socket.send(
+                        format.write(
+                                from,
+                                SignedDatagrams.ANSWER,
+                                out -> VoteWire.write(out, answer.get())),
+                        source);
+            }
+        } else if (kind == SignedDatagrams.RENEWAL) {
+            Optional<LeaseRenewal.Answer> answer =
+                    receiver.renewal(from, RenewalWire.readRenewal(in));
+            if (answer.isPresent()) {
+                socket.send(
+                        format.write(
+                                from,
+                                SignedDatagrams.RENEWED,
+                                out -> RenewalWire.write(out, answer.get())),
+                        source);
+            }
+        } else if (kind == SignedDatagrams.ANSWER) {
+            receiver.answer(VoteWire.readAnswer(in, from));
         }
     }
 

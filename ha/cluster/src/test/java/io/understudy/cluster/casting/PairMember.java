@@ -66,6 +66,7 @@ final class PairMember implements SplitListener {
                         new NoArbiter(),
                         () -> true,
                         instance -> false,
+                        event -> {},
                         Optional::empty));
         peering.followAddresses(new NodeFileAddresses(nodeFile, Map.of()));
         peering.start();

@@ -158,6 +158,7 @@ class WitnessChangesTest {
                     new NoArbiter(new Moment(System.nanoTime()), Optional.empty()),
                     () -> true,
                     instance -> false,
+                    event -> {},
                     Optional::empty);
         }
 

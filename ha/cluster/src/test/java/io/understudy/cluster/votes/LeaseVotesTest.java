@@ -16,16 +16,22 @@ import io.understudy.cluster.testing.TestNodes;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
+import io.understudy.core.lease.GuardRenewals;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.LeaseOutcome;
+import io.understudy.core.lease.Leases;
+import io.understudy.core.lease.RenewalOrder;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.time.Moment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +90,51 @@ class LeaseVotesTest {
             boolean mine = alpha.claim(one, 2).isPresent();
             assertFalse(mine && theirs.join().isPresent(), "both won " + one);
         }
+    }
+
+    @Test
+    void aGuardKeepsTheLeaseOfASilentNodeUntilItsOrderEnds() throws Exception {
+        VotingMember alpha = start(ALPHA);
+        VotingMember beta = start(BETA);
+        start(WITNESS);
+        eventually("all three vote", () -> alpha.votes.state().redundant());
+        eventually("a first lease", () -> alpha.claim(WEB, 2).isPresent());
+        eventually(
+                "alpha has its own vote",
+                () ->
+                        alpha.hold(WEB, 2).isPresent()
+                                && alpha.votes.delegate(WEB, now()).isPresent());
+        Moment deadline = new Moment(alpha.hold(WEB, 2).orElseThrow());
+        Moment until = deadline.plus(VotingMember.LEASE.multipliedBy(2));
+        GuardRenewals guard = new GuardRenewals();
+        guard.order(
+                new RenewalOrder(
+                        WEB,
+                        alpha.votes.delegate(WEB, until).orElseThrow(),
+                        Leases.right(VotingMember.LEASE),
+                        deadline,
+                        until));
+        Map<NodeName, String> voters = alpha.votes.otherVoters();
+        AtomicReference<Moment> renewed = new AtomicReference<>(deadline);
+        // Only the sender's thread uses the guard.
+        RenewalSender.Source source =
+                new RenewalSender.Source(
+                        () -> guard.due(now()),
+                        () -> guard.next(now()),
+                        answer -> guard.answered(answer, now()).values().forEach(renewed::set));
+
+        try (RenewalSender sender =
+                new RenewalSender(nodes.node(ALPHA), TestNodes.SECRET, source)) {
+            sender.ordered(voters, now());
+
+            eventually("beta gets the lease", () -> beta.claim(WEB, 4).isPresent());
+            assertTrue(now().isAfter(renewed.get()), "two nodes may serve");
+            assertTrue(renewed.get().isAfter(until), "the guard stopped early");
+        }
+    }
+
+    private static Moment now() {
+        return new Moment(System.nanoTime());
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
+import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.lease.LeaseVoter;
 import io.understudy.core.lease.ListNumber;
 import io.understudy.core.node.NodeName;
@@ -49,11 +50,24 @@ class ListDatagramsTest {
     private ListDatagrams open(NodeName name, Secret secret) throws IOException {
         ListDatagrams opened = new ListDatagrams(nodes.node(name), secret);
         opened.listen(
-                list -> {
-                    taken.add(list);
-                    return Optional.of(voter.take(list, new Moment(0)));
-                },
-                answers::add);
+                new ListDatagrams.Receiver() {
+                    @Override
+                    public Optional<LeaseAnswer> list(LeaseList list) {
+                        taken.add(list);
+                        return Optional.of(voter.take(list, new Moment(0)));
+                    }
+
+                    @Override
+                    public void answer(LeaseAnswer answer) {
+                        answers.add(answer);
+                    }
+
+                    @Override
+                    public Optional<LeaseRenewal.Answer> renewal(
+                            NodeName node, LeaseRenewal renewal) {
+                        return Optional.empty();
+                    }
+                });
         return opened;
     }
 

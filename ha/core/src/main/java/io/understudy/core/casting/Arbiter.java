@@ -1,5 +1,6 @@
 package io.understudy.core.casting;
 
+import io.understudy.core.timing.Timers;
 import java.time.Duration;
 
 /** Decides which of two nodes may take the casting vote when they lose contact. */
@@ -18,11 +19,11 @@ public enum Arbiter {
      */
     public static final Duration DEFAULT_FENCE_TIME = Duration.ofSeconds(10);
 
-    /** Returns the shortest lease within which a holder can win the vote. */
+    /** Returns the lease of a pair whose timers ask for one that is too short. */
     public Duration leastLease(Duration fenceTime) {
         return this == FENCE
                 ? otherDelay(fenceTime).plus(fenceTime).plusSeconds(5)
-                : Duration.ofSeconds(3);
+                : Timers.USUAL_PAIR_LEASE;
     }
 
     /** Returns the silence after which the keeper asks. */

@@ -1,5 +1,6 @@
 package io.understudy.core.casting;
 
+import io.understudy.core.timing.Timers;
 import java.time.Duration;
 
 /** Staggers the two nodes' requests to the arbiter, so that a node that serves asks first. */
@@ -44,7 +45,7 @@ final class ArbiterSchedule {
                 && atLeast(
                         absence,
                         facts.couldServe()
-                                ? arbiter.leastLease(facts.fenceTime()).minus(LEAD)
+                                ? Timers.SHORTEST_PAIR_LEASE.minus(LEAD)
                                 : NOTHING_TO_SERVE);
     }
 

@@ -27,6 +27,7 @@ public final class CastingMember {
     /** A move needs the ledger, so the keeper follows only after this long. */
     private static final Duration KEEPER_FOLLOWS_AFTER = Duration.ofSeconds(1);
 
+    private static final Duration JUST_RETURNED = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofMillis(200);
     private static final Duration SLOW_RETRY = Duration.ofSeconds(2);
     private static final Duration JOIN_RETRY = Duration.ofSeconds(5);
@@ -205,6 +206,25 @@ public final class CastingMember {
 
     private Optional<Transition> take(Cause cause) {
         return Optional.of(new Transition(record.alone(), cause));
+    }
+
+    /** Returns whether this node takes the vote, and its gateway has not only just returned. */
+    public boolean presumesPeerLost(Transition transition) {
+        return transition.next().role() == ALONE
+                && facts.gateway()
+                        .filter(
+                                answers ->
+                                        facts.now().isBefore(answers.first().plus(JUST_RETURNED)))
+                        .isEmpty();
+    }
+
+    /** Returns whether the ledger may lack a tenure of the other node after this transition. */
+    public boolean mayLoseHistory(Transition transition) {
+        return switch (transition.cause()) {
+            case FOUNDED, ORDERED, SPLIT_FOUND, SPLIT_WON, SPLIT_LOST, SPLIT_SETTLED -> true;
+            case GAVE, RECEIVED, WON, YIELDED, WELCOMED, JOINED ->
+                    peerStatus().filter(theirs -> theirs.record().neverJoined()).isPresent();
+        };
     }
 
     /** Ends the transition: its record is on disk. */

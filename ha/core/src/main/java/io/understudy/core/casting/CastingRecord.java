@@ -38,6 +38,11 @@ public record CastingRecord(
                 term, CastingRole.TOGETHER, keeper, arbiter, term, SplitResult.NONE);
     }
 
+    /** Returns whether its disk is new; the one before may have held a tenure of this node. */
+    public boolean neverJoined() {
+        return joined == 0;
+    }
+
     /** Returns the record after giving the vote away. A node that is alone keeps it. */
     public CastingRecord given() {
         return role == CastingRole.TOGETHER ? outIn(term, keeper) : this;

@@ -21,6 +21,9 @@ final class LeaseClaim {
     /** The first list with this claim; empty: there was none yet. */
     Optional<ListNumber> first = Optional.empty();
 
+    /** The guard may be keeping the instance running until then. */
+    Moment delegatedUntil;
+
     /** Until when the node holds the lease; empty: it never had enough votes. */
     private Optional<Moment> until = Optional.empty();
 
@@ -33,6 +36,7 @@ final class LeaseClaim {
         this.rules = rules;
         this.voters = voters;
         this.begun = begun;
+        this.delegatedUntil = begun;
     }
 
     LeaseList.Entry entry() {

@@ -139,7 +139,9 @@ final class LeaseClaims {
     void claim(InstanceName instance, Epoch epoch, Duration length, Moment now) {
         LeaseClaim claim = claims.get(instance);
         if (claim == null || claim.isOver()) {
+            Moment delegated = claim == null ? now : claim.delegatedUntil;
             claim = new LeaseClaim(rules, voters, now);
+            claim.delegatedUntil = delegated;
             claims.put(instance, claim);
             rests.remove(instance);
             changed = true;
@@ -190,8 +192,9 @@ final class LeaseClaims {
         return inVain;
     }
 
-    private static Moment endOf(LeaseClaim claim) {
-        return claim.begun.plus(claim.refused().isPresent() ? LIMIT : PATIENCE);
+    private Moment endOf(LeaseClaim claim) {
+        Moment end = claim.begun.plus(claim.refused().isPresent() ? LIMIT : PATIENCE);
+        return rules.keepsDelegatedClaim() ? Moment.later(end, claim.delegatedUntil) : end;
     }
 
     private Rest restAfter(LeaseClaim claim, Moment now) {

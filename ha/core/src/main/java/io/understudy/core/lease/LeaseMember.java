@@ -143,6 +143,25 @@ public final class LeaseMember {
     }
 
     /**
+     * Prepares for the guard to renew a lease until {@code until}.
+     *
+     * @return what the guard asks the other voters for; empty if this node lacks its own vote
+     */
+    public Optional<LeaseRenewal.Entry> delegate(InstanceName instance, Moment until, Moment now) {
+        Optional<LeaseClaim> held = claims.of(instance).filter(claim -> claim.until().isPresent());
+        if (held.isEmpty() || voter.isEmpty()) {
+            return Optional.empty();
+        }
+        LeaseClaim claim = held.get();
+        Moment end = until.plus(claim.length);
+        if (!voter.get().reserve(instance, end, now)) {
+            return Optional.empty();
+        }
+        claim.delegatedUntil = Moment.later(claim.delegatedUntil, end);
+        return claim.first.map(first -> new LeaseRenewal.Entry(first, claim.length));
+    }
+
+    /**
      * Has the voters asked what they know, with each list for as long as {@link #awaits} says.
      *
      * @return the next list's number

@@ -84,6 +84,21 @@ class LeaseRules {
         return heard.isAfter(begun);
     }
 
+    /** OWN_VOTE_RESERVED. The guard counts its node's own vote, which must outlast a pause. */
+    boolean reservesOwnVote() {
+        return true;
+    }
+
+    /** SAME_CLAIM. A vote for an earlier claim may be freed by a list that is still on its way. */
+    boolean isOfRenewedClaim(ListNumber vote, ListNumber first) {
+        return !first.isAfter(vote);
+    }
+
+    /** STAYS_LISTED. A claim that the guard may be renewing is not given up. */
+    boolean keepsDelegatedClaim() {
+        return true;
+    }
+
     /** UNEQUAL_RESTS. After a claim that failed no two nodes rest for the same time. */
     Duration rest(int place) {
         return Duration.ofMillis(50 + 150L * place);

@@ -39,6 +39,11 @@ public record LeaseVote(
         return new LeaseVote(holder, list, epoch, length, since, now);
     }
 
+    /** Returns this vote lasting at least until {@code end}. */
+    LeaseVote lasting(Moment end) {
+        return new LeaseVote(holder, list, epoch, length, since, Moment.later(until, end));
+    }
+
     /** Returns it as it is told to others. */
     LeaseAnswer.Vote told(Moment now) {
         Duration left = until.isAfter(now) ? until.since(now) : Duration.ZERO;

@@ -37,6 +37,11 @@ public final class LeaseVoter {
     private final Map<NodeName, Long> lives = new HashMap<>();
     private final Map<NodeName, Long> ended = new HashMap<>();
     private final Map<NodeName, LeaseAnswer> words = new HashMap<>();
+    private final Map<NodeName, ListNumber> renewals = new HashMap<>();
+
+    /** Until when a vote for this member's own lease renews itself. */
+    private final Map<InstanceName, Moment> reserved = new HashMap<>();
+
     private Duration longest;
     private long life;
     private boolean starting;
@@ -163,6 +168,7 @@ public final class LeaseVoter {
     public LeaseAnswer take(LeaseList list, Moment now) {
         NodeName node = list.node();
         lives.merge(node, list.number().life(), Math::max);
+        renewReserved(now);
         if (isStarting(now)) {
             return answer(list, Verdict.STARTING, Map.of(), Optional.empty());
         }
@@ -184,6 +190,69 @@ public final class LeaseVoter {
                                         .ifPresent(why -> refused.put(instance, why)));
         forget(now);
         return answer(list, Verdict.TAKEN, refused, told(list, now));
+    }
+
+    /**
+     * Keeps the vote that this member has given itself until {@code until}, unless it is released.
+     * The guard can then count on it while this process stands still.
+     *
+     * @return false if this member does not have its own vote
+     */
+    boolean reserve(InstanceName instance, Moment until, Moment now) {
+        LeaseVote vote = votes.get(instance);
+        boolean own = vote != null && vote.isOf(self) && !rules.isFree(vote, now);
+        if (own && rules.reservesOwnVote()) {
+            reserved.merge(instance, until, Moment::later);
+        }
+        return own;
+    }
+
+    /** Returns for how much longer the guard may count on a vote of this voter. */
+    public Duration reservedFor(Moment now) {
+        return reserved.values().stream().reduce(now, Moment::later).since(now);
+    }
+
+    private void renewReserved(Moment now) {
+        reserved.entrySet()
+                .removeIf(
+                        each ->
+                                !now.isBefore(each.getValue())
+                                        || vote(each.getKey())
+                                                .filter(vote -> vote.isOf(self))
+                                                .isEmpty());
+        reserved.forEach(
+                (instance, until) -> {
+                    LeaseVote vote = votes.get(instance);
+                    votes.put(
+                            instance, vote.lasting(Moment.earlier(until, now.plus(vote.length()))));
+                });
+    }
+
+    /** Takes a renewal from the guard of {@code node}; it extends only that node's votes. */
+    public LeaseRenewal.Answer renew(NodeName node, LeaseRenewal renewal, Moment now) {
+        Set<InstanceName> extended = new HashSet<>();
+        if (!isStarting(now)
+                && renewal.number().isAfter(renewals.getOrDefault(node, ListNumber.NONE))) {
+            renewals.put(node, renewal.number());
+            renewal.entries()
+                    .forEach(
+                            (instance, entry) -> {
+                                LeaseVote vote = votes.get(instance);
+                                if (vote != null && mayExtend(vote, node, entry)) {
+                                    votes.put(instance, vote.lasting(now.plus(entry.length())));
+                                    heard.put(node, now);
+                                    extended.add(instance);
+                                }
+                            });
+        }
+        return new LeaseRenewal.Answer(renewal.number(), extended);
+    }
+
+    private boolean mayExtend(LeaseVote vote, NodeName node, LeaseRenewal.Entry entry) {
+        return vote.isOf(node)
+                && rules.isOfRenewedClaim(vote.list(), entry.first())
+                && vote.list().life() > ended.getOrDefault(node, 0L)
+                && entry.length().compareTo(longest) <= 0;
     }
 
     private LeaseAnswer answer(

@@ -171,8 +171,8 @@ public record PairPlan(
         Map<String, Object> all = new LinkedHashMap<>();
         if (present instanceof Map<?, ?> values) {
             values.forEach((key, value) -> all.put((String) key, value));
-        } else if ("classic".equals(present)) {
-            all.putAll(Timers.CLASSIC.byKey());
+        } else if (present instanceof String name && !name.equals("fast")) {
+            all.putAll(Timers.PROFILES.getOrDefault(name, Timers.FAST).byKey());
         }
         all.putAll(single);
         return all;

@@ -47,6 +47,7 @@ public record Recorded(
                     EventKind.WAKE,
                     EventKind.LEASE_READ,
                     EventKind.LEASE_ANSWERED,
+                    EventKind.HISTORY_LOST,
                     EventKind.LEDGER_READ,
                     EventKind.LEDGER_UNKNOWN,
                     EventKind.PEER_CONTACT,
@@ -60,6 +61,7 @@ public record Recorded(
                     Effect.HoldLease.class,
                     Effect.ReadLedger.class,
                     Effect.Guard.class,
+                    Effect.DelegateRenewal.class,
                     Effect.Nudge.class);
 
     /** Everything that a decision rests on besides event and time. */

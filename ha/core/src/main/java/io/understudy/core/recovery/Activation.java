@@ -22,7 +22,9 @@ final class Activation {
         if (!t.stepIdle()) {
             return;
         }
-        if (t.s.move.stage() == Stage.RECORD && t.settings.data().present()) {
+        if (t.s.frozen()) {
+            Freezing.thawOrKill(t);
+        } else if (t.s.move.stage() == Stage.RECORD && t.settings.data().present()) {
             t.s.move.advanceTo(Stage.DATABASE);
             t.execute(t.s.ledger.fresh() ? Step.DATABASE_CREATE : Step.DATABASE_PRIMARY);
         } else if (t.s.move.stage() != Stage.SERVICES) {
@@ -32,6 +34,10 @@ final class Activation {
     }
 
     static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
+        if (step == Step.THAW || step == Step.KILL) {
+            Freezing.thawOrKillEnded(t, step, outcome);
+            return;
+        }
         if (outcome == StepOutcome.DONE) {
             t.s.ledger.databasesExist();
             if (step == Step.SERVICES_START && t.s.move.resuming()) {

@@ -120,7 +120,8 @@ final class Claiming {
                         .map(LedgerEntry::assigned)
                         .orElse(t.settings.home())
                         .equals(t.self());
-        if (!mine && !lost && !t.reached(peersTurnEnds(t))) {
+        if ((!mine && !lost && !t.reached(peersTurnEnds(t)))
+                || (peers.isPresent() && HeadStart.isGiven(t))) {
             found.add(Obstacle.PEERS_TURN);
         }
     }
@@ -202,6 +203,9 @@ final class Claiming {
             t.s.ledger.askAt(t.now);
             t.tell(EventCode.LEASE_CLAIMED);
             LeaseKeeping.given(t, call);
+            if (t.s.frozen() && !t.rules.recordsBeforeThawing()) {
+                Freezing.thawOrKill(t);
+            }
         } else {
             t.s.ledger.invalidate();
             LeaseKeeping.standBy(t);
@@ -216,6 +220,7 @@ final class Claiming {
             return;
         }
         t.s.ledger.read(claim.newest());
+        Freezing.claimGranted(t, claim.newest());
         EnumSet<Obstacle> found = EnumSet.noneOf(Obstacle.class);
         ledgerObstacles(t, found);
         if (t.s.ledger.claimAcceptsLoss()) {

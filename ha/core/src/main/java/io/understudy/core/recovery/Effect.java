@@ -37,11 +37,20 @@ public sealed interface Effect {
     record WriteLedger(LedgerEntry entry) implements Effect {}
 
     /**
-     * Tell the guard until when the instance may serve here; it kills what is left after that.
+     * Tell the guard until when the instance may serve here; it freezes or kills it after that.
      *
      * @param validUntil the end of the lease; empty: there is none
      */
     record Guard(Epoch epoch, Optional<Moment> validUntil) implements Effect {}
+
+    /**
+     * Let the guard renew the lease if this process stands still. No answer.
+     *
+     * @param right for how long a renewal lets the instance run
+     * @param deadline the end of the present right
+     * @param until the end of this permission
+     */
+    record DelegateRenewal(Duration right, Moment deadline, Moment until) implements Effect {}
 
     /**
      * Carry out a step; answered by StepEnded with the same ticket. {@link Step#KILL} cancels the

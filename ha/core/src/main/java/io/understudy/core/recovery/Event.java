@@ -1,6 +1,7 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.database.DatabaseFacts;
+import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.ledger.Ledger;
@@ -42,6 +43,22 @@ public sealed interface Event {
     /** The answer to {@link Effect.HoldLease}. */
     record LeaseAnswered(LeaseOutcome outcome) implements Event {}
 
+    /** The guard has renewed the lease without a gap, while this process stood still. */
+    record GuardRenewed(Moment validUntil) implements Event {}
+
+    /** The guard has frozen the instance, because a renewal in this epoch reached it too late. */
+    record GuardFroze(Epoch epoch) implements Event {}
+
+    /** The ledger may have lost a tenure: after a split, an operator's order or a lost disk. */
+    record HistoryLost() implements Event {}
+
+    /**
+     * The casting vote is about to change.
+     *
+     * @param peerLost this node takes it, and was not cut off itself a moment ago
+     */
+    record CastingVote(boolean peerLost) implements Event {}
+
     /** The answer to {@link Effect.ReadLedger}. */
     record LedgerRead(Optional<LedgerEntry> newest) implements Event {}
 
@@ -82,17 +99,29 @@ public sealed interface Event {
      * @param failed whether a start failed there and has not succeeded since, or what runs there
      *     failed
      * @param onBoth the condition there of each service that runs on both nodes, by name
+     * @param frozen whether the instance is frozen there
      */
     record PeerReport(
             Phase phase,
             boolean able,
             boolean databasePrimary,
             boolean failed,
-            Map<String, ServiceCondition> onBoth)
+            Map<String, ServiceCondition> onBoth,
+            boolean frozen)
             implements Event {
         /** Copies the map. */
         public PeerReport {
             onBoth = Map.copyOf(onBoth);
+        }
+
+        /** Of a peer on which the instance is not frozen. */
+        public PeerReport(
+                Phase phase,
+                boolean able,
+                boolean databasePrimary,
+                boolean failed,
+                Map<String, ServiceCondition> onBoth) {
+            this(phase, able, databasePrimary, failed, onBoth, false);
         }
 
         /** Of an instance without services that run on both nodes. */

@@ -22,6 +22,10 @@ public enum EventCode {
     LEASE_CLAIMED(Severity.INFO),
     /** The lease ran out or was lost; everything here was stopped. */
     LEASE_LOST(Severity.ALARM),
+    /** The processes are frozen, and resume if this node gets the next lease. */
+    INSTANCE_FROZEN(Severity.WARNING),
+    /** The frozen processes run again. */
+    INSTANCE_RESUMED(Severity.INFO),
 
     /** Goes on without a standby in sync. */
     UNPROTECTED(Severity.ALARM),

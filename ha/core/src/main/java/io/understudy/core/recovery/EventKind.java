@@ -14,6 +14,14 @@ public enum EventKind {
     LEASE_READ(Event.LeaseRead.class),
     /** A claim or a renewal has its outcome. */
     LEASE_ANSWERED(Event.LeaseAnswered.class),
+    /** The guard has renewed the lease. */
+    GUARD_RENEWED(Event.GuardRenewed.class),
+    /** The guard has frozen the instance. */
+    GUARD_FROZE(Event.GuardFroze.class),
+    /** The ledger may have lost a tenure. */
+    HISTORY_LOST(Event.HistoryLost.class),
+    /** The casting vote is about to change. */
+    CASTING_VOTE(Event.CastingVote.class),
     /** The ledger answered a plain read. */
     LEDGER_READ(Event.LedgerRead.class),
     /** The ledger answered a claim. */

@@ -4,6 +4,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.LeaseOutcome;
 import io.understudy.core.text.Phrase;
+import io.understudy.core.time.Moment;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ final class LeaseKeeping {
             return;
         }
         Lease lease = read.get();
+        HeadStart.read(t, lease);
         if (!t.s.lease.current().isSameTenure(lease)) {
             t.s.ledger.invalidateIfReadBefore(
                     t.s.lease.call().map(LeaseState.Call::asked).orElse(t.now));
@@ -81,6 +83,10 @@ final class LeaseKeeping {
     static void given(Turn t, LeaseState.Call call) {
         t.s.lease.granted(t.self(), call, t.rules.validFrom(call.asked(), t.now));
         t.add(new Effect.Guard(t.s.lease.epoch(), Optional.of(t.s.lease.validUntil())));
+        if (t.settings.guardRenews()) {
+            Moment until = t.now.plus(t.rules.delegation(t.timers()));
+            t.add(new Effect.DelegateRenewal(call.right(), t.s.lease.validUntil(), until));
+        }
     }
 
     /** Ends the tenure at once if its time is over. */
@@ -90,15 +96,27 @@ final class LeaseKeeping {
         }
         boolean over = t.rules.leaseOver(t.now, t.s.lease.validUntil());
         if (over && !(t.rules.goesOnAfterItsEnd() && Pinning.mayGoOn(t))) {
-            lose(t, Phrase.of("heard.not-renewed").toString());
+            expire(t);
         } else {
             Pinning.goOn(t);
             t.wakeBy(t.s.lease.validUntil());
         }
     }
 
-    /** The tenure is over: kill whatever serves. */
-    static void lose(Turn t, String why) {
+    /** The lease has run out: freeze or kill whatever serves. */
+    static void expire(Turn t) {
+        String why = Phrase.of("heard.not-renewed").toString();
+        if (!Freezing.applies(t)) {
+            lose(t, why);
+            return;
+        }
+        tellLoss(t, why);
+        forgetTenure(t);
+        t.s.phase = Phase.KILLING;
+        Freezing.begin(t);
+    }
+
+    private static void tellLoss(Turn t, String why) {
         t.tell(
                 EventCode.LEASE_LOST,
                 Map.of(
@@ -108,6 +126,11 @@ final class LeaseKeeping {
                         t.s.lease.epoch().toString(),
                         "why",
                         why));
+    }
+
+    /** The tenure is over: kill whatever serves. */
+    static void lose(Turn t, String why) {
+        tellLoss(t, why);
         boolean mayServe = t.s.phase != Phase.CLAIMING;
         boolean waits = t.s.move.catchUp().isPresent() || t.s.move.planned().isPresent();
         if (waits || t.s.move.resuming() || PlannedMove.copying(t)) {
@@ -126,7 +149,9 @@ final class LeaseKeeping {
 
     /** What was to be killed was, or has to be killed again. */
     static void killed(Turn t, Step step, StepOutcome outcome) {
-        if (step == Step.KILL && outcome == StepOutcome.DONE) {
+        if (step == Step.FREEZE) {
+            Freezing.freezeEnded(t, outcome);
+        } else if (step == Step.KILL && outcome == StepOutcome.DONE) {
             standBy(t);
         } else {
             t.executeAgain(Step.KILL);
@@ -143,8 +168,14 @@ final class LeaseKeeping {
         t.add(new Effect.ReleaseLease());
     }
 
-    /** Forgets the right to serve and all that hangs on it. */
+    /** Forgets the right to serve, and tells the guard. */
     static void endTenure(Turn t) {
+        forgetTenure(t);
+        t.add(new Effect.Guard(t.s.lease.epoch(), Optional.empty()));
+    }
+
+    private static void forgetTenure(Turn t) {
+        t.s.freeze.forgetOutage();
         t.s.lease.endTenure();
         t.s.ledger.endTenure(t.now);
         t.s.move.endTenure();
@@ -155,6 +186,5 @@ final class LeaseKeeping {
         t.s.standbyGoneSince = Optional.empty();
         t.s.homeReadySince = Optional.empty();
         t.s.followed = Epoch.NONE;
-        t.add(new Effect.Guard(t.s.lease.epoch(), Optional.empty()));
     }
 }

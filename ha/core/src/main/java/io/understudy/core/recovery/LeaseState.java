@@ -37,6 +37,7 @@ final class LeaseState extends Situation.Part {
     private boolean held;
     private boolean beyond;
     private Moment validUntil;
+    private Optional<Moment> renewedByGuard = Optional.empty();
     private Duration right = Duration.ZERO;
 
     LeaseState(Moment now) {
@@ -144,7 +145,16 @@ final class LeaseState extends Situation.Part {
         lease = new Lease(Optional.of(self), call.epoch(), Duration.ZERO);
         leaseSince = call.asked();
         right = call.right();
-        validUntil = from.plus(right);
+        Moment end = from.plus(right);
+        validUntil = Moment.later(end, renewedByGuard.orElse(end));
+    }
+
+    /** The guard has kept the right alive until then. */
+    void guardRenewed(Moment until) {
+        if (held && until.isAfter(validUntil)) {
+            renewedByGuard = Optional.of(until);
+            validUntil = until;
+        }
     }
 
     /** Extends the right by one lease without the voters. */
@@ -158,6 +168,7 @@ final class LeaseState extends Situation.Part {
     }
 
     void endTenure() {
+        renewedByGuard = Optional.empty();
         held = false;
         beyond = false;
     }

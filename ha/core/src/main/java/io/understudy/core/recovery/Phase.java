@@ -13,7 +13,7 @@ public enum Phase {
     /** Holds the lease; services and database are being stopped in order. */
     DEACTIVATING,
 
-    /** Has lost the lease or must not wait: everything is being killed. */
+    /** Has lost the lease or must not wait: everything is being frozen or killed. */
     KILLING,
     /** Takes no part any more: the node is going down. */
     STOPPED;

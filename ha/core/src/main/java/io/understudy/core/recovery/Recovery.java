@@ -41,6 +41,9 @@ public final class Recovery {
         if (settings.alone()) {
             t.s.facts.forgetPeer();
         }
+        if (event instanceof Event.GuardRenewed renewed) {
+            t.s.lease.guardRenewed(renewed.validUntil());
+        }
         // The end of a lease goes before everything: after a pause of this process the first
         // event, whatever it is, must find out that the time is over.
         LeaseKeeping.checkEnd(t);

@@ -4,6 +4,8 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
+import io.understudy.core.timing.Timers;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -108,6 +110,46 @@ class Rules {
     /** R24. Who alone may serve is on record also for an instance without a database. */
     boolean pinCountsWithoutData() {
         return true;
+    }
+
+    /** FROZEN_FIRST. The lease is released only after every process is frozen. */
+    boolean freezesBeforeReleasing() {
+        return true;
+    }
+
+    /** NEXT_TENURE. Nobody has served since the freeze if the newest entry is of that tenure. */
+    boolean isFrozenTenure(Optional<LedgerEntry> newest, NodeName self, Epoch frozen) {
+        return newest.filter(e -> e.writer().equals(self) && e.epoch().equals(frozen)).isPresent();
+    }
+
+    /** RECORD_FIRST. Processes are thawed only once the new tenure is stored. */
+    boolean recordsBeforeThawing() {
+        return true;
+    }
+
+    /** WHOLE_HISTORY. A ledger that may have lost a tenure proves nothing. */
+    boolean needsWholeHistory() {
+        return true;
+    }
+
+    /** KILL_FIRST. Frozen processes are killed before this node follows the peer, or stops. */
+    boolean killsBeforeFollowing() {
+        return true;
+    }
+
+    /** BOUNDED. Frozen processes are killed after this long. */
+    Duration freezeLimit(Timers timers) {
+        return timers.freezeLimit();
+    }
+
+    /** BOUNDED. A frozen peer is waited for so long. */
+    Duration headStart() {
+        return HeadStart.LIMIT;
+    }
+
+    /** BOUNDED. The guard renews for so long after the recovery manager last did. */
+    Duration delegation(Timers timers) {
+        return timers.managerTimeout();
     }
 
     /** Healthy-looking services do not end a recovery that has not restored the addresses yet. */

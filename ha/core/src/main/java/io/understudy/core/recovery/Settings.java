@@ -20,6 +20,8 @@ import java.util.Objects;
  * @param lastCopy whether a planned move copies cold databases to the peer first
  * @param catchUp whether a planned move waits for the standby's backlog; false without replicated
  *     data, and in decisions that earlier releases recorded
+ * @param freezes whether the instance is frozen, not killed, when its lease runs out
+ * @param guardRenews whether the guard renews the lease while the app server stands still
  */
 public record Settings(
         NodeName self,
@@ -32,7 +34,38 @@ public record Settings(
         Data data,
         boolean continues,
         boolean lastCopy,
-        boolean catchUp) {
+        boolean catchUp,
+        boolean freezes,
+        boolean guardRenews) {
+
+    /** For a node without a guard; see {@link #guarded}. */
+    public Settings(
+            NodeName self,
+            InstanceName instance,
+            NodeName home,
+            NodeName backup,
+            Timers timers,
+            boolean automaticFailover,
+            boolean automaticFallback,
+            Data data,
+            boolean continues,
+            boolean lastCopy,
+            boolean catchUp) {
+        this(
+                self,
+                instance,
+                home,
+                backup,
+                timers,
+                automaticFailover,
+                automaticFallback,
+                data,
+                continues,
+                lastCopy,
+                catchUp,
+                false,
+                false);
+    }
 
     /** For an instance whose planned moves wait for nothing. */
     public Settings(
@@ -67,6 +100,24 @@ public record Settings(
         Objects.requireNonNull(backup, "backup");
         Objects.requireNonNull(timers, "timers");
         Objects.requireNonNull(data, "data");
+    }
+
+    /** Returns these settings for a node whose guard can freeze instances and renew leases. */
+    public Settings guarded(boolean mayFreeze) {
+        return new Settings(
+                self,
+                instance,
+                home,
+                backup,
+                timers,
+                automaticFailover,
+                automaticFallback,
+                data,
+                continues,
+                lastCopy,
+                catchUp,
+                mayFreeze,
+                !timers.managerTimeout().isZero());
     }
 
     /**

@@ -58,6 +58,7 @@ public final class Situation implements Cloneable {
     LedgerState ledger;
     Observations facts = new Observations();
     MoveState move;
+    FreezeState freeze = new FreezeState();
 
     // Since when a condition has held.
     Optional<Moment> standbyGoneSince = Optional.empty();
@@ -123,6 +124,7 @@ public final class Situation implements Cloneable {
             copy.ledger = (LedgerState) ledger.copy();
             copy.facts = (Observations) facts.copy();
             copy.move = (MoveState) move.copy();
+            copy.freeze = (FreezeState) freeze.copy();
             return copy;
         } catch (CloneNotSupportedException impossible) {
             throw new AssertionError(impossible);
@@ -162,6 +164,11 @@ public final class Situation implements Cloneable {
     /** Returns until when this node may serve; meaningful only while {@link Phase#holdsLease()}. */
     public Moment validUntil() {
         return lease.validUntil();
+    }
+
+    /** Returns whether the processes of this node's last tenure are frozen. */
+    public boolean frozen() {
+        return freeze.tenure().isPresent();
     }
 
     /** Returns whether the peer is away, as this node was told. */

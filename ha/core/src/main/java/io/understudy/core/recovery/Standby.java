@@ -31,6 +31,7 @@ final class Standby {
 
     static void duties(Turn t) {
         LeaseKeeping.watch(t);
+        Freezing.duties(t);
         if (t.s.move.stopping()) {
             stop(t);
             return;
@@ -81,7 +82,7 @@ final class Standby {
 
     private static void readLedger(Turn t) {
         boolean wanted = !t.s.ledger.known() || t.reached(t.s.ledger.due());
-        if (wanted && t.ledgerIdle() && t.s.lease.everRead()) {
+        if (wanted && t.ledgerIdle() && t.s.lease.everRead() && !Freezing.defersLedgerRead(t)) {
             t.s.ledger.askAt(t.nextBeat(LEDGER_EVERY));
             boolean first = t.now.isBefore(t.sinceBeat(LEDGER_CALM).plus(LEDGER_EVERY));
             if (first || !t.s.ledger.known() || !settled(t)) {
@@ -102,7 +103,8 @@ final class Standby {
     }
 
     private static void follow(Turn t) {
-        if (!t.settings.data().present() || !t.stepIdle()) {
+        boolean frozen = t.s.frozen() && t.rules.killsBeforeFollowing();
+        if (!t.settings.data().present() || !t.stepIdle() || frozen) {
             return;
         }
         boolean primaryHere =
@@ -132,9 +134,11 @@ final class Standby {
                 || comesUp(t)) {
             return;
         }
-        boolean anew = !t.s.followed.equals(t.s.lease.current().epoch());
+        boolean newTenure = !t.s.followed.equals(t.s.lease.current().epoch());
         boolean wanted =
-                Holding.handsOff(t) ? anew && Holding.mayFollow(t) : anew || copyTroubled(t);
+                Holding.handsOff(t)
+                        ? newTenure && Holding.mayFollow(t)
+                        : newTenure || copyTroubled(t);
         if (wanted) {
             t.s.copyTroubledSince = Optional.empty();
             t.s.followDue = t.now.plus(FOLLOW_RETRY);
@@ -189,6 +193,8 @@ final class Standby {
             } else {
                 t.executeAgain(Step.KILL);
             }
+        } else if (step == Step.KILL && t.s.frozen()) {
+            t.executeAgain(Step.KILL);
         } else if (step == Step.DATABASE_STANDBY && !t.s.followOutdated) {
             if (outcome == StepOutcome.DONE) {
                 t.s.followed = epoch;

@@ -25,6 +25,10 @@ public enum Step {
     DATABASE_STOP(false),
     /** Kill services and databases of this instance at once. */
     KILL(false),
+    /** Have the guard freeze services and databases, and stop probing them. */
+    FREEZE(false),
+    /** Restore the addresses, and let the frozen processes run again. */
+    THAW(true),
     /** Follow the peer's primary; make the copy anew where it cannot follow. */
     DATABASE_STANDBY(false),
     /** Commits wait for the standby; done when it also has everything from before. */

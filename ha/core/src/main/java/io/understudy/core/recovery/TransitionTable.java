@@ -61,6 +61,7 @@ final class TransitionTable {
                 "noted, and since when a voting member is missing",
                 (t, e) -> t.s.facts.take((Event.Voters) e, t.now));
         lease();
+        freezing();
         ledger();
         steps();
         operators();
@@ -93,6 +94,29 @@ final class TransitionTable {
                 EventKind.LEASE_ANSWERED,
                 "given: the lease is timed from before the request; refused: kill; else ask again",
                 (t, e) -> LeaseKeeping.renewed(t, ((Event.LeaseAnswered) e).outcome()));
+    }
+
+    private static void freezing() {
+        rows(
+                ALL,
+                EventKind.GUARD_RENEWED,
+                "a lease that is held lasts until then; taken before its end is checked",
+                TransitionTable::nothing);
+        rows(
+                ALL,
+                EventKind.GUARD_FROZE,
+                "a lease that is held in that epoch has run out",
+                (t, e) -> Freezing.reported(t, (Event.GuardFroze) e));
+        rows(
+                ALL,
+                EventKind.HISTORY_LOST,
+                "frozen processes must be killed",
+                (t, e) -> Freezing.historyLost(t));
+        rows(
+                ALL,
+                EventKind.CASTING_VOTE,
+                "noted: a peer that is lost gets no head start",
+                (t, e) -> t.s.freeze.take((Event.CastingVote) e));
     }
 
     private static void ledger() {
@@ -235,7 +259,7 @@ final class TransitionTable {
         rows(
                 EnumSet.of(Phase.KILLING),
                 EventKind.STEP_ENDED,
-                "killed: stand by; not known: kill again",
+                "frozen or killed: stand by; otherwise kill",
                 (t, e) ->
                         ended(
                                 t,
@@ -277,8 +301,9 @@ final class TransitionTable {
         rows(
                 ALL,
                 EventKind.TRY_AGAIN,
-                "a failed start here no longer counts; recovery is due now",
+                "a failed start here no longer counts; recovery is due now, with new processes",
                 (t, e) -> {
+                    t.s.freeze.forbidResuming();
                     t.s.failedHere = Optional.empty();
                     t.s.mendDue = t.now;
                     t.s.move.allowRetry();
@@ -368,6 +393,9 @@ final class TransitionTable {
         Situation.Running was = t.s.running.get();
         t.s.running = Optional.empty();
         t.s.facts.stepEnded();
+        if (was.step() == Step.KILL && event.outcome() == StepOutcome.DONE) {
+            t.s.freeze.end();
+        }
         then.accept(was, event);
     }
 }

@@ -164,6 +164,9 @@ final class Turn {
     }
 
     void execute(Step step, Epoch epoch) {
+        if (step == Step.KILL) {
+            s.freeze.forbidResuming();
+        }
         s.again = Optional.empty();
         s.tickets++;
         s.running = Optional.of(new Situation.Running(s.tickets, step, epoch));

@@ -43,6 +43,11 @@ public record Moment(long nanos) implements Comparable<Moment> {
         return a.isAfter(b) ? b : a;
     }
 
+    /** Returns the later of two moments. */
+    public static Moment later(Moment a, Moment b) {
+        return a.isBefore(b) ? b : a;
+    }
+
     /**
      * Orders by time, correct across a wrap of the counter as long as moments lie within 292 years.
      */

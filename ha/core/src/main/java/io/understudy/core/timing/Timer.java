@@ -11,11 +11,14 @@ public enum Timer {
     HEARTBEAT_INTERVAL("heartbeat-interval", millis(20), seconds(60), Timers::heartbeatInterval),
     HEARTBEAT_SILENCE("heartbeat-silence", millis(100), seconds(600), Timers::heartbeatSilence),
     PROOF_AFTER("proof-after", millis(50), seconds(600), Timers::proofAfter),
-    /** Below 500 ms a garbage collection could cost it. */
-    LEASE("lease", millis(500), seconds(600), Timers::lease),
+    /** Below 300 ms nothing would be left beside the time to stop. */
+    LEASE("lease", millis(300), seconds(600), Timers::lease),
     RENEW_EVERY("renew-every", millis(50), seconds(120), Timers::renewEvery),
     /** Below 100 ms the guard could not have killed in time. */
     LEASE_MARGIN("lease-margin", millis(100), seconds(300), Timers::leaseMargin),
+    /** Zero: the guard renews nothing. */
+    MANAGER_TIMEOUT("manager-timeout", millis(0), seconds(600), Timers::managerTimeout),
+    FREEZE_LIMIT("freeze-limit", seconds(1), hours(1), Timers::freezeLimit),
     RELAX_AFTER("relax-after", millis(100), seconds(600), Timers::relaxAfter),
     /** Zero: at once. */
     SERVICE_DELAY("service-delay", millis(0), hours(24), Timers::serviceDelay),

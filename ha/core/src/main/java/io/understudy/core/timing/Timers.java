@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -21,6 +22,8 @@ import java.util.function.Function;
  *     serve
  * @param renewEvery how often the holder renews
  * @param leaseMargin the holder stops at least this long before its lease ends; see {@link #right}
+ * @param managerTimeout for how long the guard renews leases while the app server stands still
+ * @param freezeLimit how long an instance that has lost its lease stays frozen before it is killed
  * @param relaxAfter the standby's stream must be gone for this long before replication is relaxed
  * @param serviceDelay default of a critical service's delay before failover
  * @param probeInterval how often services are probed
@@ -41,6 +44,8 @@ public record Timers(
         Duration lease,
         Duration renewEvery,
         Duration leaseMargin,
+        Duration managerTimeout,
+        Duration freezeLimit,
         Duration relaxAfter,
         Duration serviceDelay,
         Duration probeInterval,
@@ -53,6 +58,12 @@ public record Timers(
         Duration reloginLeast,
         Duration reloginMost) {
 
+    /** Without a witness, this replaces a lease below {@link #SHORTEST_PAIR_LEASE}. */
+    public static final Duration USUAL_PAIR_LEASE = Duration.ofSeconds(3);
+
+    /** The shortest lease within which the active node can win the casting vote. */
+    public static final Duration SHORTEST_PAIR_LEASE = Duration.ofSeconds(2);
+
     /** The default profile: takes over in a second or two and stays free of false failovers. */
     public static final Timers FAST =
             new Timers(
@@ -62,6 +73,8 @@ public record Timers(
                     Duration.ofMillis(1000),
                     Duration.ofMillis(200),
                     Duration.ofMillis(250),
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(60),
                     Duration.ofMillis(700),
                     Duration.ofSeconds(5),
                     Duration.ofMillis(500),
@@ -87,6 +100,8 @@ public record Timers(
                     Duration.ofSeconds(60),
                     Duration.ofSeconds(5),
                     Duration.ofSeconds(4),
+                    FAST.managerTimeout(),
+                    FAST.freezeLimit(),
                     Duration.ofSeconds(10),
                     Duration.ofSeconds(90),
                     Duration.ofSeconds(15),
@@ -98,6 +113,19 @@ public record Timers(
                     Duration.ofMinutes(30),
                     Duration.ofSeconds(120),
                     Duration.ofSeconds(537));
+
+    /** The shortest lease, for hosts that never stand still and have a witness nearby. */
+    public static final Timers RAPID =
+            FAST.with(
+                    Map.of(
+                            Timer.LEASE, Duration.ofMillis(300),
+                            Timer.RENEW_EVERY, Duration.ofMillis(50),
+                            Timer.LEASE_MARGIN, Duration.ofMillis(100),
+                            Timer.RELAX_AFTER, Duration.ofMillis(300)));
+
+    /** The profiles by their names in a group file. */
+    public static final Map<String, Timers> PROFILES =
+            Map.of("fast", FAST, "rapid", RAPID, "classic", CLASSIC);
 
     /**
      * Returns the timers of a group that writes single values: the rest is that of the fast
@@ -137,6 +165,8 @@ public record Timers(
                 value.apply(Timer.LEASE),
                 value.apply(Timer.RENEW_EVERY),
                 value.apply(Timer.LEASE_MARGIN),
+                value.apply(Timer.MANAGER_TIMEOUT),
+                value.apply(Timer.FREEZE_LIMIT),
                 value.apply(Timer.RELAX_AFTER),
                 value.apply(Timer.SERVICE_DELAY),
                 value.apply(Timer.PROBE_INTERVAL),
@@ -166,7 +196,22 @@ public record Timers(
 
     /** Returns the timers of a pair without a witness, whose lease must outlast the arbitration. */
     public Timers withLeastLease(Duration least) {
-        return lease.compareTo(least) >= 0 ? this : with(Map.of(Timer.LEASE, least));
+        return inForce(1, Optional.of(least));
+    }
+
+    /**
+     * Returns the timers of a group of so many instances.
+     *
+     * @param leastLease the arbiter's; empty with a witness
+     */
+    public Timers inForce(int instances, Optional<Duration> leastLease) {
+        Timers timers = forInstances(instances);
+        boolean chosen = lease.compareTo(SHORTEST_PAIR_LEASE) >= 0;
+        return leastLease
+                .filter(least -> !chosen || !least.equals(USUAL_PAIR_LEASE))
+                .filter(least -> timers.lease.compareTo(least) < 0)
+                .map(least -> timers.with(Map.of(Timer.LEASE, least)))
+                .orElse(timers);
     }
 
     /** Returns every timer of a group under its key, as a group file has it. */

@@ -4,6 +4,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
+import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -204,6 +205,81 @@ public enum Mutant {
                         @Override
                         boolean movesOnlyOnce() {
                             return false;
+                        }
+                    }),
+    /** FROZEN_FIRST: releases the lease while the processes may still run. */
+    RELEASES_BEFORE_FROZEN(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean freezesBeforeReleasing() {
+                            return false;
+                        }
+                    }),
+    /** NEXT_TENURE: thaws whoever has served meanwhile. */
+    THAWS_AFTER_ANY_TENURE(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean isFrozenTenure(
+                                Optional<LedgerEntry> newest, NodeName self, Epoch frozen) {
+                            return true;
+                        }
+                    }),
+    /** RECORD_FIRST: thaws as soon as it has the votes. */
+    THAWS_ON_VOTES(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean recordsBeforeThawing() {
+                            return false;
+                        }
+                    }),
+    /** WHOLE_HISTORY: trusts a ledger that has lost a tenure. */
+    IGNORES_LOST_HISTORY(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean needsWholeHistory() {
+                            return false;
+                        }
+                    }),
+    /** EXPLICIT_THAW: the simulated guard thaws when a renewal arrives. */
+    THAWS_ON_RENEWAL(Rules::new),
+    /** KILL_FIRST: follows the peer beside frozen processes. */
+    FOLLOWS_WHILE_FROZEN(
+            () ->
+                    new Rules() {
+                        @Override
+                        boolean killsBeforeFollowing() {
+                            return false;
+                        }
+                    }),
+    /** BOUNDED: has no freeze limit, like its simulated guard. */
+    STAYS_FROZEN(
+            () ->
+                    new Rules() {
+                        @Override
+                        Duration freezeLimit(Timers timers) {
+                            return Duration.ofDays(1);
+                        }
+                    }),
+    /** BOUNDED: leaves the lease to a frozen peer that never claims it. */
+    WAITS_FOR_EVER(
+            () ->
+                    new Rules() {
+                        @Override
+                        Duration headStart() {
+                            return Duration.ofDays(1);
+                        }
+                    }),
+    /** BOUNDED: the guard renews for a manager that never returns. */
+    DELEGATES_FOR_EVER(
+            () ->
+                    new Rules() {
+                        @Override
+                        Duration delegation(Timers timers) {
+                            return Duration.ofDays(1);
                         }
                     }),
     /** Does not record that a tenure began with an accepted loss. */

@@ -61,7 +61,10 @@ final class Checks {
     /** Includes the writes that an operator has given up since. */
     private final Map<Long, Epoch> everAcknowledged = new HashMap<>();
 
+    private SimNode lastHolder;
+
     boolean lossAccepted;
+    int resumed;
     int followedWhileHeld;
     int wentOn;
     final List<Move> moved = new ArrayList<>();
@@ -84,11 +87,12 @@ final class Checks {
      * I9: a right that has ended is over, whatever is decided later; and whoever alone may serve,
      * by the disks of a majority, and was not paused, is not ended by silence.
      */
-    private void goingOn(SimNode node, Situation before, Decision decision) {
+    private void goingOn(SimNode node, Situation before, Event event, Decision decision) {
         Situation after = decision.situation();
         long now = node.clock();
         boolean goesOn = after.held() && after.epoch().equals(before.epoch());
-        if (before.held() && goesOn && now > before.validUntil().nanos()) {
+        boolean byGuard = event instanceof Event.GuardRenewed;
+        if (before.held() && goesOn && now > before.validUntil().nanos() && !byGuard) {
             throw new Violation(node.name + " goes on past its deadline");
         }
         wentOn += after.beyondLease() && !before.beyondLease() ? 1 : 0;
@@ -99,7 +103,7 @@ final class Checks {
                                         e instanceof Effect.Tell t
                                                 && "not renewed in time"
                                                         .equals(t.details().get("why")));
-        boolean paused = now - node.decidedAt > 250_000_000L;
+        boolean paused = now - node.decidedAt > 250_000_000L || event instanceof Event.GuardFroze;
         if (silenced
                 && before.phase() == Phase.ACTIVE
                 && after.phase() == Phase.KILLING
@@ -248,6 +252,27 @@ final class Checks {
             throw new Violation("epoch fell from " + highest + " to " + epoch + " at " + node.name);
         }
         highest = Epoch.later(highest, epoch);
+        lastHolder = node;
+    }
+
+    /** I14: nothing runs any more when the lease is released. */
+    void released(SimNode node) {
+        if (serves(node)) {
+            throw new Violation(node.name + " releases its lease while its processes run");
+        }
+    }
+
+    /** I15: processes run again only in a stored tenure, and if no other node has served since. */
+    void thawed(SimNode node, Epoch epoch) {
+        resumed++;
+        if (node != lastHolder) {
+            throw new Violation(node.name + " thaws processes after the other node has served");
+        }
+        if (newest.filter(entry -> !entry.epoch().isBefore(epoch)).isEmpty()) {
+            throw new Violation(node.name + " thaws before its tenure is stored");
+        }
+        tenure(node, epoch);
+        afterEvent();
     }
 
     /** I3: what becomes the primary holds everything acknowledged. */
@@ -298,7 +323,7 @@ final class Checks {
     /** I7: on what is held nobody acts by himself; a copy may follow, and is not made to again. */
     void decided(SimNode node, Situation before, Event event, Decision decision) {
         badVolume(node, before, decision);
-        goingOn(node, before, decision);
+        goingOn(node, before, event, decision);
         silentDatabase(node, before, event, decision);
         recovered(node, decision);
         serviceMove(node, before, decision);
@@ -422,6 +447,8 @@ final class Checks {
         SimNode standby = sim.peerOf(active);
         boolean serves =
                 active.servicesUp
+                        && active.childrenAlive()
+                        && !standby.hasProcesses()
                         && !active.serviceBroken
                         && !active.volumeBad
                         && active.situation.degraded().isEmpty()

@@ -45,7 +45,57 @@ final class FaultSchedule {
         if (sim.continues && sim.policy.nextInt(3) > 0) {
             end = Math.max(end, oneAfterAnother(from) + Duration.ofSeconds(6).toNanos());
         }
+        end = Math.max(end, hiccup(from));
         return Math.max(Math.max(end, radiusFails(from)), slowTransaction(from)) + 1;
+    }
+
+    /** An outage of all links or a pause, with a fault in the freezing or right after it. */
+    private long hiccup(long from) {
+        SplittableRandom random = new SplittableRandom(sim.seed ^ 0xf2ee2eL);
+        if (!sim.guarded || random.nextInt(3) == 0) {
+            return from;
+        }
+        long start = from + Duration.ofMillis(random.nextInt(14_000)).toNanos();
+        Duration lasts = Duration.ofMillis(random.nextInt(600, 7_000));
+        SimNode node = random.nextInt(4) == 0 ? sim.beta : sim.alpha;
+        switch (random.nextInt(4)) {
+            case 0 -> during(start, lasts, () -> hang(node), node::resumeIfHung);
+            case 1 -> at(start, () -> node.guard.delayLines(lasts.dividedBy(4)));
+            default -> outage(start, lasts);
+        }
+        long end = start + lasts.toNanos();
+        long around =
+                (random.nextBoolean() ? end : start)
+                        + Duration.ofMillis(random.nextInt(-50, 750)).toNanos();
+        switch (random.nextInt(8)) {
+            case 0 ->
+                    during(
+                            start,
+                            lasts,
+                            () -> node.guard.freezeHangs = true,
+                            () -> node.guard.freezeHangs = false);
+            case 1 -> {
+                int effects = random.nextInt(1, 16);
+                at(around, () -> node.crashAfterEffects = effects);
+                at(end + Duration.ofSeconds(3).toNanos(), () -> restart(node));
+            }
+            case 2 -> during(around, lasts, () -> hang(node), node::resumeIfHung);
+            case 3 -> isolated(around, lasts, node);
+            default -> {
+                // Nothing else happens.
+            }
+        }
+        return end + lasts.plusSeconds(6).toNanos();
+    }
+
+    /** The switch forwards nothing. */
+    void outage(long start, Duration lasts) {
+        List<SimHost> all = sim.all();
+        for (int i = 0; i < all.size(); i++) {
+            for (SimHost other : all.subList(0, i)) {
+                cut(start, lasts, all.get(i).name, other.name, true);
+            }
+        }
     }
 
     /** The service that runs on both nodes fails on alpha, on both, or wherever it is active. */

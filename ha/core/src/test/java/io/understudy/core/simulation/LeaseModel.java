@@ -4,6 +4,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
+import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.lease.LeaseVote;
 import io.understudy.core.lease.Leases;
 import io.understudy.core.node.NodeName;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -182,6 +184,28 @@ final class LeaseModel {
             long born = node.boot;
             world.after(Duration.ofNanos(1_000), () -> node.answer(born, new Event.Wake(true)));
         }
+    }
+
+    /** Carries a guard's renewal to the other voters; a release that is too old ignores it. */
+    void renew(SimNode from, LeaseRenewal renewal, Consumer<LeaseRenewal.Answer> answered) {
+        for (SimHost other : voting) {
+            if (other != from && !other.oldRelease) {
+                Runnable take =
+                        () -> {
+                            LeaseRenewal.Answer answer =
+                                    member(other)
+                                            .voter()
+                                            .orElseThrow()
+                                            .renew(NodeName.of(from.name), renewal, now(other));
+                            carry(other, from, () -> answered.accept(answer));
+                        };
+                carry(from, other, () -> run(other, other.boot, take));
+            }
+        }
+    }
+
+    LeaseMember member(SimHost host) {
+        return processes.get(host).member;
     }
 
     // The recovery core asks for these.

@@ -102,6 +102,9 @@ final class PairCasting {
     }
 
     private CastingStatus polled(CastingRecord theirs) {
+        if (theirs.neverJoined()) {
+            node.instances.forEach(instance -> instance.post(new Event.HistoryLost()));
+        }
         nextPoll = theirs.equals(peerRecord) ? nextPoll : node.now();
         member.observe(node.facts());
         return member.polled();
@@ -109,6 +112,12 @@ final class PairCasting {
 
     /** Registers, record and effect are three steps, and the process may end between any two. */
     private void begin(Transition transition) {
+        for (PairInstance instance : node.instances) {
+            instance.post(new Event.CastingVote(member.presumesPeerLost(transition)));
+            if (member.mayLoseHistory(transition)) {
+                instance.post(new Event.HistoryLost());
+            }
+        }
         node.sim.faults.maybeInterfere();
         node.after(
                 diskTime(),

@@ -73,7 +73,12 @@ final class PairFaults {
             case 0 -> during("kill", node, () -> node.kill(false), node::start);
             case 1, 2 -> during("power loss", node, () -> node.kill(true), node::start);
             case 3, 4 -> during("pause", node, () -> node.hung = node.running, node::resume);
-            case 5, 6 -> toggle("cable", node, on -> node.unplugged = on);
+            case 5 -> toggle("cable", node, on -> node.unplugged = on);
+            case 6 ->
+                    toggle(
+                            "switch",
+                            node,
+                            on -> List.of(node, node.peer()).forEach(each -> each.unplugged = on));
             case 7 ->
                     toggle(
                             "arbiter",

@@ -5,6 +5,7 @@ import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
+import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
@@ -19,16 +20,22 @@ import io.understudy.core.service.ServiceFacts;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** One instance on one simulated node: the recovery core, its database and a writing client. */
-final class PairInstance {
+final class PairInstance implements SimGuard.Guarded {
 
     final InstanceName name;
     PairLedger ledger;
+    final SimGuard guard;
     boolean serving;
+
+    /** How often the services were started here; a thaw is no start. */
+    int starts;
 
     private final PairNode node;
     private final int index;
@@ -49,7 +56,10 @@ final class PairInstance {
         this.node = node;
         this.index = node.instances.size();
         this.name = settings.instance();
-        this.recovery = new Recovery(settings);
+        this.recovery = node.sim.recoveryMutant.recovery(settings);
+        this.guard = new SimGuard(node, name, this);
+        this.guard.freezeLimit =
+                settings.freezes() ? settings.timers().freezeLimit() : Duration.ZERO;
         this.history = history;
         this.ledger = new PairLedger(this, node);
     }
@@ -75,6 +85,21 @@ final class PairInstance {
         role = DatabaseRole.STOPPED;
     }
 
+    @Override
+    public boolean hasProcesses() {
+        return serving || role == DatabaseRole.PRIMARY;
+    }
+
+    @Override
+    public void killProcesses() {
+        endProcesses();
+    }
+
+    @Override
+    public void send(LeaseRenewal renewal, Consumer<LeaseRenewal.Answer> answered) {
+        node.renew(renewal, answered);
+    }
+
     /** Rows that only this disk had are gone, as the status warns while a node is alone. */
     void loseDisk() {
         rows.clear();
@@ -89,7 +114,8 @@ final class PairInstance {
         history.setAside.or(rows);
     }
 
-    void post(Event event) {
+    @Override
+    public void post(Event event) {
         node.after(Duration.ZERO, () -> decide(event));
     }
 
@@ -99,8 +125,10 @@ final class PairInstance {
                 new Event.PeerReport(
                         theirs.phase(),
                         theirs.able(),
-                        peer().role == DatabaseRole.PRIMARY,
-                        theirs.failed());
+                        peer().role == DatabaseRole.PRIMARY && !theirs.frozen(),
+                        theirs.failed(),
+                        Map.of(),
+                        theirs.frozen());
         if (!situation.peer().equals(Optional.of(report))) {
             post(report);
             post(new Event.Wake(true));
@@ -108,6 +136,9 @@ final class PairInstance {
     }
 
     private void decide(Event event) {
+        if (!(event instanceof Event.GuardRenewed)) {
+            guard.renewalFor(situation).ifPresent(this::decide);
+        }
         Decision decision = recovery.decide(situation, event, node.now());
         if (decision.situation().phase() != situation.phase()) {
             node.world.tell(
@@ -151,7 +182,10 @@ final class PairInstance {
         } else if (effect instanceof Effect.ReleaseLease) {
             node.leases.release(name);
             node.lookAtLeases();
-        } else if (effect instanceof Effect.Guard) {
+        } else if (effect instanceof Effect.DelegateRenewal delegation) {
+            guard.delegate(node.member, delegation);
+        } else if (effect instanceof Effect.Guard lease) {
+            guard.lease(lease);
             node.sim.checkOneHolder();
         } else if (effect instanceof Effect.ReadLedger) {
             ledger.read();
@@ -161,12 +195,15 @@ final class PairInstance {
             ledger.write(write.entry());
         } else if (effect instanceof Effect.Execute execute) {
             long begun = ++step;
+            if (execute.step() == Step.FREEZE) {
+                guard.freeze();
+            }
             node.after(
-                    node.world.between(10, 100),
+                    node.world.between(execute.step() == Step.FREEZE ? 20 : 10, 100),
                     () -> {
                         if (step == begun) {
                             boolean done =
-                                    (!execute.step().needsLease() || mayServe())
+                                    (!execute.step().needsLease() || hasLease())
                                             && execute(execute);
                             decide(
                                     new Event.StepEnded(
@@ -188,7 +225,16 @@ final class PairInstance {
             }
             case SERVICES_START -> serve(execute.epoch());
             case SERVICES_STOP -> serving = false;
-            case KILL -> endProcesses();
+            case KILL -> {
+                endProcesses();
+                guard.discard();
+            }
+            case FREEZE -> {
+                return guard.isFrozen();
+            }
+            case THAW -> {
+                return thaw();
+            }
             case DATABASE_STOP -> {
                 boolean complete = role != DatabaseRole.PRIMARY || replicate();
                 role = DatabaseRole.STOPPED;
@@ -208,6 +254,14 @@ final class PairInstance {
             case LAST_COPY, LAST_COPY_CHECK -> throw new IllegalStateException("no cold database");
         }
         return true;
+    }
+
+    private boolean thaw() {
+        if (history.holder != node && !node.sim.maySplit()) {
+            throw new Checks.Violation(
+                    node.name + " thaws " + name + " after the other node has served");
+        }
+        return guard.thaw();
     }
 
     private boolean promote(Effect.Execute execute) {
@@ -252,6 +306,7 @@ final class PairInstance {
         }
         history.epoch = Epoch.later(history.epoch, epoch);
         history.holder = node;
+        starts += serving ? 0 : 1;
         serving = true;
     }
 
@@ -288,7 +343,7 @@ final class PairInstance {
         DatabaseFacts facts =
                 new DatabaseFacts(
                         "demo",
-                        role,
+                        situation.frozen() ? DatabaseRole.STOPPED : role,
                         streams,
                         streams,
                         mode,
@@ -336,9 +391,13 @@ final class PairInstance {
         }
     }
 
-    /** The guard ends whatever serves when this turns false. */
+    /** Returns whether the guard lets the processes run. */
     boolean mayServe() {
-        return node.running && situation.held() && situation.validUntil().isAfter(node.now());
+        return hasLease() && !guard.isFrozen();
+    }
+
+    boolean hasLease() {
+        return node.running && guard.hasLease();
     }
 
     boolean awaitsRecordOfFailover() {

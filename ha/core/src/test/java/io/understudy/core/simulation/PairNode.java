@@ -4,6 +4,7 @@ import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.CastingFacts;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
+import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.lease.Leases;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
@@ -96,6 +97,7 @@ final class PairNode extends SimHost {
         boot++;
         delayed.clear();
         instances.forEach(PairInstance::endProcesses);
+        instances.forEach(instance -> instance.guard.reset());
     }
 
     void resume() {
@@ -150,6 +152,25 @@ final class PairNode extends SimHost {
                                 }
                             });
         }
+    }
+
+    /** Carries a renewal from this node's guard, which does not hang with the app server. */
+    void renew(LeaseRenewal renewal, Consumer<LeaseRenewal.Answer> answered) {
+        if (listsLost || !reachesByMain() || peer().oldRelease || !peer().running) {
+            return;
+        }
+        peer().after(
+                        world.travel(),
+                        () -> {
+                            LeaseRenewal.Answer answer =
+                                    peer().member
+                                            .voter()
+                                            .orElseThrow()
+                                            .renew(id, renewal, peer().now());
+                            if (peer().reachesByMain()) {
+                                world.after(world.travel(), () -> answered.accept(answer));
+                            }
+                        });
     }
 
     private void probeGateway() {

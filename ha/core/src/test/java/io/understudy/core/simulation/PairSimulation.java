@@ -7,6 +7,7 @@ import io.understudy.core.casting.Transition;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.recovery.Mutant;
 import io.understudy.core.recovery.Settings;
 import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
@@ -46,6 +47,7 @@ final class PairSimulation {
     final World world;
     final Scenario scenario;
     final CastingMutant mutant;
+    final Mutant recoveryMutant;
     final Duration fenceTime;
     final Timers timers;
     final boolean directLink;
@@ -65,10 +67,20 @@ final class PairSimulation {
     }
 
     PairSimulation(long seed, Scenario scenario, CastingMutant mutant, boolean tells) {
+        this(seed, scenario, mutant, Mutant.NONE, tells);
+    }
+
+    PairSimulation(
+            long seed,
+            Scenario scenario,
+            CastingMutant mutant,
+            Mutant recoveryMutant,
+            boolean tells) {
         this.world = new World(seed, tells);
+        this.recoveryMutant = recoveryMutant;
         this.scenario = scenario;
         this.mutant = mutant;
-        Duration lease = Duration.ofSeconds(world.chance(0.25) ? 9 : 1);
+        Duration lease = Duration.ofSeconds(world.chance(0.25) ? 9 : seed % 3 == 0 ? 2 : 1);
         this.fenceTime = Arbiter.DEFAULT_FENCE_TIME.plusSeconds(seed % 4 == 0 ? 8 : 0);
         this.timers =
                 Timers.FAST
@@ -77,6 +89,9 @@ final class PairSimulation {
         this.directLink = world.chance(0.2);
         this.alpha = new PairNode(this, NODES.get(0));
         this.beta = new PairNode(this, NODES.get(1));
+        // A lease of 2 s needs this release on both nodes.
+        alpha.oldRelease = seed % 3 != 0 && seed % 14 == 1;
+        beta.oldRelease = seed % 3 != 0 && seed % 14 == 8;
         addInstance("one", alpha, Settings.Data.CONTINUE);
         addInstance(
                 "two",
@@ -100,7 +115,9 @@ final class PairSimulation {
                             false,
                             false,
                             data.present());
-            node.instances.add(new PairInstance(node, settings, history));
+            node.instances.add(
+                    new PairInstance(
+                            node, node.oldRelease ? settings : settings.guarded(true), history));
         }
     }
 
@@ -195,7 +212,7 @@ final class PairSimulation {
             throw new Checks.Violation("both have the casting vote");
         }
         for (PairInstance instance : alpha.instances) {
-            if (instance.mayServe() && instance.peer().mayServe()) {
+            if (instance.hasLease() && instance.peer().hasLease()) {
                 throw new Checks.Violation("both may serve " + instance.name);
             }
         }

@@ -20,6 +20,7 @@ final class Shell {
         } else if (effect instanceof Effect.HoldLease h) {
             sim.leases.hold(node, h.epoch(), h.length());
         } else if (effect instanceof Effect.ReleaseLease) {
+            sim.checks.released(node);
             sim.leases.release(node);
         } else if (effect instanceof Effect.ReadLedger) {
             sim.ledger.read(
@@ -41,7 +42,11 @@ final class Shell {
         } else if (effect instanceof Effect.WriteLedger w) {
             writeLedger(node, w.entry(), born);
         } else if (effect instanceof Effect.Guard g) {
-            node.guard(g.epoch(), g.validUntil());
+            if (sim.guarded) {
+                node.guard.lease(g);
+            }
+        } else if (effect instanceof Effect.DelegateRenewal d) {
+            node.guard.delegate(sim.leases.member(node), d);
         } else if (effect instanceof Effect.Execute e) {
             node.lane.execute(e);
         } else if (effect instanceof Effect.Nudge) {

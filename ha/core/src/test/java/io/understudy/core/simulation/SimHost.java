@@ -27,6 +27,9 @@ class SimHost {
     /** No power: nothing answers, not even a refusal. */
     boolean powered = true;
 
+    /** It runs f481223b, which neither freezes nor knows the guard's renewals. */
+    boolean oldRelease;
+
     long boot;
 
     // The ledger on the disk.

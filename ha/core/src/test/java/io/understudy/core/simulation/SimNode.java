@@ -4,6 +4,7 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
+import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
@@ -22,9 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** A node: the recovery core in its shell, heartbeats, the guard, services and a copy. */
-final class SimNode extends SimHost {
+final class SimNode extends SimHost implements SimGuard.Guarded {
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -63,9 +65,10 @@ final class SimNode extends SimHost {
     boolean radiusFailsWhileActive;
     Epoch servingEpoch = Epoch.NONE;
 
-    // The guard.
-    long guardUntil = Long.MIN_VALUE;
-    private long guardToken;
+    final SimGuard guard = new SimGuard(this, INSTANCE, this);
+
+    /** How often services were started here; a thaw is no start. */
+    int starts;
 
     // Heartbeats.
     Contact contact = Contact.SILENT;
@@ -100,7 +103,7 @@ final class SimNode extends SimHost {
 
     /** Database and services run on: the host is up and not frozen. */
     boolean childrenAlive() {
-        return powered && !frozen;
+        return powered && !frozen && !(guard.isFrozen() && hasProcesses());
     }
 
     // Life.
@@ -167,7 +170,7 @@ final class SimNode extends SimHost {
     void endChildren() {
         servicesUp = false;
         copy.end();
-        guardUntil = Long.MIN_VALUE;
+        guard.reset();
     }
 
     void powerOff() {
@@ -186,7 +189,7 @@ final class SimNode extends SimHost {
         if (frozen) {
             world.tell(name + " goes on");
             frozen = false;
-            enforceGuard();
+            guard.enforce();
             if (!hung) {
                 flush();
             }
@@ -214,7 +217,8 @@ final class SimNode extends SimHost {
 
     // Events and decisions.
 
-    void post(Event event) {
+    @Override
+    public void post(Event event) {
         if (!running) {
             return;
         }
@@ -222,6 +226,14 @@ final class SimNode extends SimHost {
             pending.add(event);
             return;
         }
+        long life = boot;
+        guard.renewalFor(situation).ifPresent(this::decide);
+        if (life == boot) {
+            decide(event);
+        }
+    }
+
+    private void decide(Event event) {
         Moment now = moment();
         Decision decision = recovery.decide(situation, event, now);
         Phase before = situation.phase();
@@ -284,31 +296,33 @@ final class SimNode extends SimHost {
         }
     }
 
-    // The guard: a process of its own on the same clock.
+    // What the guard acts on.
 
-    void guard(Epoch epoch, Optional<Moment> until) {
-        guardUntil = until.map(Moment::nanos).orElse(Long.MIN_VALUE);
-        long token = ++guardToken;
-        if (until.isPresent()) {
-            world.at(
-                    trueTimeOf(guardUntil) + 1_000,
-                    () -> {
-                        if (token == guardToken) {
-                            enforceGuard();
-                        }
-                    });
+    @Override
+    public boolean hasProcesses() {
+        return servicesUp || copy.role == DatabaseRole.PRIMARY;
+    }
+
+    @Override
+    public void killProcesses() {
+        servicesUp = false;
+        if (copy.role == DatabaseRole.PRIMARY) {
+            copy.end();
         }
     }
 
-    private void enforceGuard() {
-        boolean leased = servicesUp || copy.role == DatabaseRole.PRIMARY;
-        if (leased && !frozen && sim.guarded && clock() >= guardUntil) {
-            world.tell(name + " guard kills");
-            servicesUp = false;
-            if (copy.role == DatabaseRole.PRIMARY) {
-                copy.end();
-            }
+    @Override
+    public void send(LeaseRenewal renewal, Consumer<LeaseRenewal.Answer> answered) {
+        sim.leases.renew(this, renewal, answered);
+    }
+
+    /** Returns whether the frozen processes run again. */
+    boolean thaw(Epoch epoch) {
+        boolean thawed = guard.thaw();
+        if (thawed) {
+            sim.checks.thawed(this, epoch);
         }
+        return thawed;
     }
 
     // Heartbeats and observation.
@@ -396,7 +410,12 @@ final class SimNode extends SimHost {
      */
     private boolean fenceable() {
         long patience = recovery.settings().timers().right().toNanos();
-        return hung && powered && !frozen && sim.guarded && clock() - loopAt > patience;
+        return hung
+                && powered
+                && !frozen
+                && sim.guarded
+                && clock() - loopAt > patience
+                && !guard.hasLease();
     }
 
     /** Asks the peer's guard to end the process, where this node is ready to go on. */
@@ -461,6 +480,9 @@ final class SimNode extends SimHost {
     }
 
     DatabaseFacts facts() {
+        if (situation.frozen()) {
+            return DatabaseFacts.stopped("demo");
+        }
         if (diskHangs() && copy.role == DatabaseRole.PRIMARY) {
             return silent();
         }
@@ -527,12 +549,13 @@ final class SimNode extends SimHost {
     }
 
     Event.PeerReport report() {
-        boolean up = copy.role == DatabaseRole.PRIMARY;
+        boolean up = copy.primary();
         return new Event.PeerReport(
                 situation.phase(),
                 situation.able(),
                 up,
                 situation.failed(),
-                sim.onBoth ? Map.of("radius", radius()) : Map.of());
+                sim.onBoth ? Map.of("radius", radius()) : Map.of(),
+                situation.frozen());
     }
 }

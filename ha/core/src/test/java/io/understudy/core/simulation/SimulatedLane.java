@@ -57,8 +57,23 @@ final class SimulatedLane {
                             () -> {
                                 node.servicesUp = false;
                                 node.copy.end();
+                                node.guard.discard();
                                 return Optional.of(StepOutcome.DONE);
                             });
+            case FREEZE -> {
+                node.guard.freeze();
+                finish(mine, world.between(1, 10), e, this::frozen);
+            }
+            case THAW ->
+                    finish(
+                            mine,
+                            world.between(1, 30),
+                            e,
+                            () ->
+                                    Optional.of(
+                                            node.thaw(e.epoch())
+                                                    ? StepOutcome.DONE
+                                                    : StepOutcome.FAILED));
             case DATABASE_STANDBY -> follow(mine, e);
             case LAST_COPY_CHECK -> finish(mine, world.between(2, 50), e, this::reachPeer);
             case LAST_COPY -> finish(mine, world.between(200, 4000), e, this::lastCopy);
@@ -115,6 +130,14 @@ final class SimulatedLane {
                 });
     }
 
+    private Optional<StepOutcome> frozen() {
+        if (node.guard.answers() && node.guard.isFreezing()) {
+            return Optional.empty();
+        }
+        boolean frozen = node.guard.answers() && node.guard.isFrozen();
+        return Optional.of(frozen ? StepOutcome.DONE : StepOutcome.FAILED);
+    }
+
     private Optional<StepOutcome> primary(Effect.Execute e) {
         Copy copy = node.copy;
         boolean create = e.step() == Step.DATABASE_CREATE && !copy.exists;
@@ -136,6 +159,9 @@ final class SimulatedLane {
                         ? ReplicationMode.SYNCHRONOUS
                         : ReplicationMode.ASYNCHRONOUS;
         node.sim.checks.becamePrimary(node, e.epoch());
+        if (copy.mode == ReplicationMode.ASYNCHRONOUS && copy.primary()) {
+            copy.relax();
+        }
         return Optional.of(StepOutcome.DONE);
     }
 
@@ -173,6 +199,7 @@ final class SimulatedLane {
         if (node.startsFail) {
             return Optional.of(StepOutcome.FAILED);
         }
+        node.starts += node.servicesUp ? 0 : 1;
         node.servicesUp = true;
         node.serviceBroken = false;
         node.servingEpoch = epoch;
@@ -226,6 +253,9 @@ final class SimulatedLane {
     /** Follows as it is where its log is a beginning of the primary's, else copies anew. */
     private void follow(long mine, Effect.Execute e) {
         Copy copy = node.copy;
+        if (node.guard.isFrozen() && node.hasProcesses()) {
+            throw new Checks.Violation(node.name + " follows its peer beside frozen processes");
+        }
         Copy source = node.peerNode().copy;
         boolean reachable =
                 source.primary()

@@ -32,7 +32,8 @@ public final class Simulation {
             long outageMillis,
             int acknowledged,
             int followedWhileHeld,
-            int wentOn) {}
+            int wentOn,
+            int resumed) {}
 
     /** From the end of all faults to one node serving, protected: docs/timing.md derives it. */
     static final Duration SETTLE_BOUND = settleBound(Timers.FAST);
@@ -77,6 +78,12 @@ public final class Simulation {
     /** A service runs on both nodes, and fails at times. */
     final boolean onBoth;
 
+    /** The instance is frozen when its lease runs out. */
+    final boolean freezes;
+
+    /** The members that run f481223b. */
+    private final Set<String> oldMembers;
+
     final Set<String> openRequests = new HashSet<>();
     final Set<String> moves = new HashSet<>();
     long holdUntil;
@@ -112,6 +119,14 @@ public final class Simulation {
         this.lastCopy = new SplittableRandom(seed ^ 0xc01d).nextInt(4) == 0;
         this.bare = data.present() && !guarded && new SplittableRandom(seed ^ 0xba2e).nextBoolean();
         this.onBoth = new SplittableRandom(seed ^ 0xb07).nextInt(5) == 0;
+        SplittableRandom release = new SplittableRandom(seed ^ 0x01d);
+        this.freezes = guarded && release.nextInt(6) > 0;
+        this.oldMembers =
+                switch (release.nextInt(10)) {
+                    case 0 -> Set.of("alpha");
+                    case 1 -> Set.of("beta", "witness");
+                    default -> Set.of();
+                };
         this.alpha = new SimNode(this, "alpha", recovery("alpha", timers));
         this.beta = new SimNode(this, "beta", recovery("beta", timers));
         this.witness = new SimHost(world, "witness");
@@ -125,9 +140,26 @@ public final class Simulation {
         this.leases = new LeaseModel(world, all(), voters);
         this.ledger = new LedgerModel(world, voters, headlines::ledgerWritten);
         this.shell = new Shell(this);
+        all().forEach(host -> host.oldRelease = oldMembers.contains(host.name));
+        List.of(alpha, beta).forEach(this::configureGuard);
     }
 
-    private List<SimHost> all() {
+    private void configureGuard(SimNode node) {
+        if (node.recovery.settings().freezes()) {
+            node.guard.freezeLimit =
+                    mutant == Mutant.STAYS_FROZEN ? Duration.ofDays(1) : timers.freezeLimit();
+        }
+        if (mutant == Mutant.THAWS_ON_RENEWAL) {
+            node.guard.onRenewalWhileFrozen = () -> node.thaw(node.situation.epoch());
+        }
+    }
+
+    /** Returns whether both nodes vote, freeze and renew as this release does by default. */
+    boolean isUsual() {
+        return freezes && oldMembers.isEmpty() && other.isEmpty() && automatic && !continues;
+    }
+
+    List<SimHost> all() {
         List<SimHost> all = new ArrayList<>(List.of(alpha, beta, witness));
         other.ifPresent(all::add);
         return all;
@@ -146,7 +178,9 @@ public final class Simulation {
     }
 
     Recovery recovery(String self, Timers changed) {
-        return mutant.recovery(settings(self, data, changed));
+        Settings settings = settings(self, data, changed);
+        boolean current = guarded && !oldMembers.contains(self);
+        return mutant.recovery(current ? settings.guarded(freezes) : settings);
     }
 
     private Settings settings(String self, Settings.Data data, Timers timers) {
@@ -324,6 +358,7 @@ public final class Simulation {
                             .anyMatch(
                                     node ->
                                             node.running
+                                                    && node.childrenAlive()
                                                     && node.servicesUp
                                                     && node.situation.phase() == Phase.ACTIVE);
             if (serves && (!data.present() || checks.acknowledged.size() > before)) {
@@ -361,7 +396,9 @@ public final class Simulation {
         long unattended = from + Duration.ofSeconds(15).toNanos();
         while (world.step()) {
             checks.afterEvent();
-            boolean serving = alpha.servicesUp || beta.servicesUp;
+            boolean serving =
+                    Stream.of(alpha, beta)
+                            .anyMatch(node -> node.servicesUp && node.childrenAlive());
             if (serving && outage < 0) {
                 outage = (world.now() - from) / 1_000_000;
             }
@@ -372,7 +409,8 @@ public final class Simulation {
                         outage,
                         checks.acknowledged.size(),
                         checks.followedWhileHeld,
-                        checks.wentOn);
+                        checks.wentOn,
+                        checks.resumed);
             }
             if (world.now() > unattended && !serving) {
                 unattended = world.now() + Duration.ofSeconds(12).toNanos();

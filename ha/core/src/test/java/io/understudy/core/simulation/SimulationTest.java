@@ -38,6 +38,7 @@ class SimulationTest {
         long[] longest = new long[1];
         AtomicInteger followedWhileHeld = new AtomicInteger();
         AtomicInteger wentOn = new AtomicInteger();
+        AtomicInteger resumed = new AtomicInteger();
         LongStream.range(FIRST_SEED, FIRST_SEED + seeds)
                 .parallel()
                 .forEach(
@@ -46,6 +47,7 @@ class SimulationTest {
                                 Simulation.Result r = run(new Simulation(seed, Mutant.NONE, false));
                                 followedWhileHeld.addAndGet(r.followedWhileHeld());
                                 wentOn.addAndGet(r.wentOn());
+                                resumed.addAndGet(r.resumed());
                                 synchronized (longest) {
                                     longest[0] = Math.max(longest[0], r.settleMillis());
                                 }
@@ -57,13 +59,15 @@ class SimulationTest {
                         });
         System.out.printf(
                 "simulator: %d schedules, %d violations, %.1f s; longest settling %.1f s of %.1f s;"
-                        + " went on without a majority %d times%n",
+                        + " went on without a majority %d times; resumed %d times%n",
                 seeds,
                 broken.size(),
                 (System.nanoTime() - began) / 1e9,
                 longest[0] / 1e3,
                 Simulation.SETTLE_BOUND.toMillis() / 1e3,
-                wentOn.get());
+                wentOn.get(),
+                resumed.get());
+        assertTrue(seeds < 500 || resumed.get() > 0, "no frozen instance resumed");
         assertTrue(seeds < 500 || followedWhileHeld.get() > 0, "no copy followed while held");
         assertTrue(seeds < 500 || wentOn.get() > 0, "nobody went on without a majority");
         assertTrue(
@@ -80,7 +84,15 @@ class SimulationTest {
     @EnumSource(
             value = Mutant.class,
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "FORGETS_AN_ACCEPTED_LOSS"}) // See AcceptedLossTest.
+            // AcceptedLossTest and HiccupTest have the schedules that these need.
+            names = {
+                "NONE",
+                "FORGETS_AN_ACCEPTED_LOSS",
+                "IGNORES_LOST_HISTORY",
+                "STAYS_FROZEN",
+                "WAITS_FOR_EVER",
+                "DELEGATES_FOR_EVER"
+            })
     void a_broken_rule_is_noticed(Mutant mutant) {
         long seeds = Long.getLong("understudy.mutant.seeds", 3_000);
         for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {

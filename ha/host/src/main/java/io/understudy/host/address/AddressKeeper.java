@@ -66,6 +66,7 @@ public final class AddressKeeper {
     private static final class Kept {
         private final VirtualAddress address;
         private boolean present;
+        private boolean suspended;
         private long wantedSince;
         private long renewAt;
         private boolean refused;
@@ -107,6 +108,13 @@ public final class AddressKeeper {
     public void serve(InstanceName instance, List<VirtualAddress> addresses) {
         List<Kept> before = wanted.getOrDefault(instance, List.of());
         List<VirtualAddress> had = before.stream().map(kept -> kept.address).toList();
+        for (Kept kept : before) {
+            if (kept.suspended && addresses.contains(kept.address)) {
+                kept.suspended = false;
+                kept.wantedSince = nanos.getAsLong();
+                probe(kept.address);
+            }
+        }
         if (had.equals(addresses)) {
             return;
         }
@@ -171,7 +179,34 @@ public final class AddressKeeper {
         }
     }
 
+    /**
+     * Takes the instance's addresses away until {@link #serve} or {@link #resume}. Connections to
+     * them are not refused meanwhile, so that clients can continue.
+     *
+     * @return whether it has any
+     */
+    public boolean suspend(InstanceName instance) {
+        for (Kept kept : wanted.getOrDefault(instance, List.of())) {
+            kept.suspended = true;
+            remove(kept);
+        }
+        return wanted.containsKey(instance);
+    }
+
+    /** Ends a suspension: the addresses have left, and come again with a lease. */
+    public void resume(InstanceName instance) {
+        wanted.getOrDefault(instance, List.of()).forEach(this::resume);
+    }
+
+    private void resume(Kept kept) {
+        if (kept.suspended) {
+            kept.suspended = false;
+            departures.left(kept.address);
+        }
+    }
+
     private void release(Kept gone) {
+        resume(gone);
         remove(gone);
         rivals.forget(gone.address);
         arrivals.forget(gone.address);
@@ -215,7 +250,7 @@ public final class AddressKeeper {
         for (Map.Entry<InstanceName, List<Kept>> of : wanted.entrySet()) {
             long until = validUntil.apply(of.getKey()).orElse(now);
             for (Kept kept : of.getValue()) {
-                if (until - now > 0) {
+                if (until - now > 0 && !kept.suspended) {
                     leased.put(kept, until);
                 } else {
                     end(kept, now);
@@ -350,7 +385,9 @@ public final class AddressKeeper {
         try {
             kernel.remove(kept.address);
             gate.gone(kept.address.address());
-            departures.left(kept.address);
+            if (!kept.suspended) {
+                departures.left(kept.address);
+            }
             LOG.log(System.Logger.Level.INFO, "{0} is not here any more", kept.address);
         } catch (IOException e) {
             // The gate silences it, and its lifetime ends it.

@@ -66,6 +66,11 @@ public final class Children {
         return new Children(data.resolve("run"), spawner, guard, EnclosureMaker.of(node, data));
     }
 
+    /** Returns whether the guard can freeze what is started here. */
+    public boolean canFreeze() {
+        return enclosures.canFreeze();
+    }
+
     /** Returns the line to the guard. */
     public GuardLink guard() {
         return guard;

@@ -7,6 +7,7 @@ import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.time.Moment;
+import io.understudy.host.guard.GuardSocket;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.ProcessId;
 import java.io.ByteArrayOutputStream;
@@ -53,6 +54,7 @@ public final class GuardLink implements AutoCloseable {
     private final Object writing = new Object();
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private final GuardAnswers answers = new GuardAnswers();
+    private final Optional<GuardedLeases> leases;
     private long unreadSince;
     private boolean unread;
     private volatile boolean lost;
@@ -61,20 +63,22 @@ public final class GuardLink implements AutoCloseable {
     /**
      * @param channel null: there is no guard, and nobody to tell
      */
-    private GuardLink(SocketChannel channel, Selector selector, Runnable onLost) {
+    private GuardLink(SocketChannel channel, Selector selector, boolean current, Runnable onLost) {
+        this.leases = current ? Optional.of(new GuardedLeases(this, answers)) : Optional.empty();
         this.channel = channel;
         this.selector = selector;
         this.onLost = onLost;
         this.closed = channel == null;
         this.reader = new Thread(this::watch, "understudy-guard-link");
         this.reader.setDaemon(true);
+        this.reader.setPriority(Thread.MAX_PRIORITY);
     }
 
     /**
      * Returns a link for running without a guard: for tests, and for servers of another launcher.
      */
     public static GuardLink none() {
-        return new GuardLink(null, null, () -> {});
+        return new GuardLink(null, null, false, () -> {});
     }
 
     /**
@@ -90,12 +94,14 @@ public final class GuardLink implements AutoCloseable {
             throws IOException {
         SocketChannel channel = null;
         Selector selector = null;
+        boolean current;
         try {
             channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
             channel.configureBlocking(false);
             selector = Selector.open();
             channel.register(selector, SelectionKey.OP_READ);
             awaitReady(channel, selector, limit);
+            current = readVersion(channel);
         } catch (IOException e) {
             if (selector != null) {
                 selector.close();
@@ -108,9 +114,25 @@ public final class GuardLink implements AutoCloseable {
                             .formatted(socket, e.getMessage()),
                     e);
         }
-        GuardLink link = new GuardLink(channel, selector, onLost);
+        GuardLink link = new GuardLink(channel, selector, current, onLost);
         link.reader.start();
         return link;
+    }
+
+    /** The version comes in one piece with {@code ready}, or not at all. */
+    private static boolean readVersion(SocketChannel channel) throws IOException {
+        ByteBuffer expected = ByteBuffer.wrap((GuardSocket.VERSION + "\n").getBytes(UTF_8));
+        ByteBuffer found = ByteBuffer.allocate(expected.remaining());
+        channel.read(found);
+        return found.flip().equals(expected);
+    }
+
+    /**
+     * Returns the guard's freezing and renewing. Empty without a guard, and with the launcher of an
+     * earlier release, which still runs between a package upgrade and the restart.
+     */
+    public Optional<GuardedLeases> leases() {
+        return leases;
     }
 
     /** Returns whether a guard listens at this moment. */
@@ -169,7 +191,7 @@ public final class GuardLink implements AutoCloseable {
      * Tells the guard a line soon, on the link's own thread: what many instances say in the same
      * moment goes in one piece, as the kernel's buffer takes few small ones.
      */
-    private void sendSoon(String line) {
+    void sendSoon(String line) {
         if (tell(line, false)) {
             selector.wakeup();
         }

@@ -2,6 +2,11 @@ package io.understudy.host.guard;
 
 import io.understudy.core.address.WireReport;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Epoch;
+import io.understudy.core.lease.GuardRenewals;
+import io.understudy.core.lease.LeaseRenewal;
+import io.understudy.core.lease.RenewalOrder;
+import io.understudy.core.time.Moment;
 import io.understudy.host.address.AddressKeeper;
 import io.understudy.host.address.HostAddresses;
 import io.understudy.host.log.QueuedHandler;
@@ -14,6 +19,7 @@ import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.ProcessTable;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +39,9 @@ import java.util.stream.Stream;
  *       their instance's lease passes without renewal,
  *   <li>all children when the app server ends or its connection to the guard closes.
  * </ul>
+ *
+ * <p>An instance that may be {@linkplain Freezer frozen} is frozen first. While the app server
+ * stands still, the guard {@linkplain GuardRenewals renews} its leases for a limited time.
  *
  * <p>It also kills an app server that hangs past the end of a lease: at once if a peer asks for it,
  * and otherwise after {@link #HANG_LIMIT}.
@@ -65,6 +75,9 @@ public final class Guard implements AutoCloseable {
     private final Doomed doomed = new Doomed(trees);
     private final Stillness stillness = new Stillness();
     private final GuardedEnclosures enclosures = new GuardedEnclosures();
+    private final Map<InstanceName, Epoch> epochs = new HashMap<>();
+    private final GuardRenewals renewals = new GuardRenewals();
+    private final Freezer freezer;
     private final Sentinel sentinel;
     private final Thread thread;
     private Optional<ProcessId> jvm = Optional.empty();
@@ -98,6 +111,7 @@ public final class Guard implements AutoCloseable {
         this.host = new HostAddresses(nanos, () -> locked(() -> {}), ports.departures(), gate);
         this.addresses = host.keeper();
         this.ports = ports;
+        this.freezer = new Freezer(addresses);
         this.thread = new Thread(this::enforce, "guard");
         thread.setPriority(Thread.MAX_PRIORITY);
         thread.setDaemon(true);
@@ -195,35 +209,134 @@ public final class Guard implements AutoCloseable {
     }
 
     /**
-     * Sets an instance's lease. Zero or a moment that is over kills the instance's leased children
-     * at once.
+     * Sets an instance's lease. Zero kills its leased children at once, unless they are frozen; no
+     * lease thaws them.
      *
      * @param validUntilNanos on the clock given at construction; 0: no lease
+     * @return whether the instance was frozen in this epoch, before the renewal arrived
      */
-    public void lease(InstanceName instance, long validUntilNanos) {
-        long now = nanos.getAsLong();
-        long left = validUntilNanos == 0 ? 0 : validUntilNanos - now;
-        quietly(
+    public boolean lease(InstanceName instance, Epoch epoch, long validUntilNanos) {
+        return ask(
                 () -> {
-                    stillness.lease(instance, left);
+                    long now = nanos.getAsLong();
+                    if (leases.takeExpired(instance, now)) {
+                        expire(instance, now);
+                    }
+                    epochs.put(instance, epoch);
+                    stillness.lease(instance, validUntilNanos == 0 ? 0 : validUntilNanos - now);
+                    if (validUntilNanos == 0) {
+                        renewals.cancel(instance);
+                    }
                     if (leases.set(instance, validUntilNanos, now)) {
                         changed.ring();
                     } else if (roundAt - now > GATHER_NANOS) {
                         roundAt = now + GATHER_NANOS;
                         changed.nudge();
                     }
+                    return validUntilNanos != 0
+                            && freezer.epoch(instance).equals(Optional.of(epoch));
                 });
+    }
+
+    /** Sets a lease whose epoch does not matter. */
+    public void lease(InstanceName instance, long validUntilNanos) {
+        lease(instance, Epoch.NONE, validUntilNanos);
+    }
+
+    private void expire(InstanceName instance, long now) {
+        renewals.cancel(instance);
+        if (freezer.mayFreeze(instance)) {
+            freezer.freeze(instance, epochs.get(instance), enclosures.populated(instance), now);
+            changed.ring();
+        }
+    }
+
+    /** Sets for how long an instance may stay frozen; with zero, the default, it is killed. */
+    void freezeLimit(InstanceName instance, Duration limit) {
+        locked(() -> freezer.setLimit(instance, limit));
+    }
+
+    /** Ends an instance's lease as if it had run out. Can be repeated. */
+    FreezeStatus freeze(InstanceName instance) {
+        return answer(
+                () -> {
+                    long now = nanos.getAsLong();
+                    if (leases.isValid(instance, now) || leases.takeExpired(instance, now)) {
+                        expire(instance, now);
+                    }
+                    lease(instance, 0);
+                    freezer.check(now);
+                    return freezer.status(instance);
+                });
+    }
+
+    /** Lets a frozen instance run again; false if it is not frozen, or has no lease. */
+    boolean thaw(InstanceName instance) {
+        return ask(() -> leases.isValid(instance, nanos.getAsLong()) && freezer.thaw(instance));
+    }
+
+    /** Kills an instance's processes if they are frozen. */
+    void discard(InstanceName instance) {
+        locked(() -> freezer.kill(instance, "it cannot resume"));
+    }
+
+    /** Lets the guard renew a lease that is valid. */
+    void delegate(RenewalOrder order) {
+        quietly(
+                () -> {
+                    if (leases.isValid(order.instance(), nanos.getAsLong())) {
+                        renewals.order(order);
+                    }
+                });
+    }
+
+    /** Returns when {@link #nextRenewal} has one; empty: not before the next order. */
+    public Optional<Moment> renewalDue() {
+        return answer(() -> renewals.due(new Moment(nanos.getAsLong())));
+    }
+
+    /** Returns the renewal to send to the other voters now, if one is due. */
+    public Optional<LeaseRenewal> nextRenewal() {
+        return answer(() -> renewals.next(new Moment(nanos.getAsLong())));
+    }
+
+    /** Takes a voter's answer to a renewal. */
+    public void renewed(LeaseRenewal.Answer answer) {
+        locked(
+                () -> {
+                    long now = nanos.getAsLong();
+                    renewals.answered(answer, new Moment(now))
+                            .forEach((instance, end) -> leases.renew(instance, end.nanos(), now));
+                });
+    }
+
+    /** Returns the deadlines that are later than the app server knows. */
+    Map<InstanceName, Long> renewedDeadlines() {
+        return answer(leases::renewed);
     }
 
     /** Registers a child; a leased one of an instance without a valid lease is killed at once. */
     public void child(InstanceName instance, ProcessId process, ChildKind kind) {
         GuardedChild child = new GuardedChild(instance, process, kind);
-        noted(() -> children.put(process.pid(), child));
+        noted(
+                () -> {
+                    if (kind == ChildKind.LEASED) {
+                        freezer.kill(instance, "another process of it was started");
+                    }
+                    children.put(process.pid(), child);
+                });
     }
 
     /** Registers an enclosure: whatever lives in it, also what is not there yet, is a child. */
     public void group(InstanceName instance, String name, ChildKind kind) {
-        noted(() -> enclosures.add(Enclosure.of(name), instance, kind));
+        Enclosure enclosure = Enclosure.of(name);
+        noted(
+                () -> {
+                    if (freezer.holds(instance, enclosure)) {
+                        freezer.kill(instance, "its control group is used again");
+                    }
+                    enclosures.add(enclosure, instance, kind);
+                });
     }
 
     /** Forgets an enclosure in which nothing lives any more. */
@@ -315,7 +428,7 @@ public final class Guard implements AutoCloseable {
                     && end - System.nanoTime() > 0) {
                 changed.await(Doomed.SOON_NANOS);
                 killDoomed();
-                enclosures.killUnless(leased -> false);
+                enclosures.killUnless((instance, enclosure) -> false);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -339,9 +452,13 @@ public final class Guard implements AutoCloseable {
     }
 
     private boolean ask(BooleanSupplier question) {
+        return answer(question::getAsBoolean);
+    }
+
+    private <T> T answer(Supplier<T> question) {
         lock.lock();
         try {
-            return question.getAsBoolean();
+            return question.get();
         } finally {
             lock.unlock();
         }
@@ -372,6 +489,8 @@ public final class Guard implements AutoCloseable {
 
     private void abandon(String why) {
         leases.clear();
+        renewals.cancelAll();
+        freezer.abandon(why);
         stillness.reset();
         enclosures.abandon();
         addresses.releaseAll();
@@ -384,9 +503,15 @@ public final class Guard implements AutoCloseable {
             long nextLook = nanos.getAsLong() + LOOK_NANOS;
             while (!closed) {
                 long now = lookedAt = nanos.getAsLong();
+                leases.takeExpired(now).forEach(instance -> expire(instance, now));
+                long frozenWait = freezer.check(now);
                 doomExpired(now);
                 killDoomed();
-                boolean found = enclosures.killUnless(instance -> leases.isValid(instance, now));
+                boolean found =
+                        enclosures.killUnless(
+                                (instance, enclosure) ->
+                                        leases.isValid(instance, now)
+                                                || freezer.holds(instance, enclosure));
                 if (nextLook - now <= 0) {
                     trees.look(children.values());
                     nextLook = now + LOOK_NANOS;
@@ -396,6 +521,7 @@ public final class Guard implements AutoCloseable {
                     endIfHung("no peer has asked for that");
                 }
                 long wait = Math.min(nextLook - now, untilNextDeadline(now));
+                wait = Math.min(wait, frozenWait);
                 wait = Math.min(wait, addresses.tick(leases::validUntil));
                 wait = Math.min(wait, ports.tick(leases::validUntil));
                 if (!doomed.isEmpty() || found) {
@@ -426,6 +552,7 @@ public final class Guard implements AutoCloseable {
                 children.values().stream()
                         .filter(c -> c.kind() == ChildKind.LEASED)
                         .filter(c -> !leases.isValid(c.instance(), now))
+                        .filter(c -> !freezer.holds(c))
                         .toList(),
                 "the lease is over");
     }

@@ -3,6 +3,12 @@ package io.understudy.host.guard;
 import io.understudy.core.address.WireReport;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Epoch;
+import io.understudy.core.lease.LeaseRenewal;
+import io.understudy.core.lease.ListNumber;
+import io.understudy.core.lease.RenewalOrder;
+import io.understudy.core.node.NodeName;
+import io.understudy.core.time.Moment;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.ProcessId;
 import java.io.BufferedReader;
@@ -19,8 +25,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,10 +53,18 @@ import java.util.stream.Stream;
  * ports INSTANCE PORT,...                  open to other hosts only while the lease holds
  * noports INSTANCE
  * look                                     answered: what was heard on the wire
+ * freezelimit INSTANCE MILLIS              freeze it at the deadline, for so long; 0: kill it
+ * freeze ID INSTANCE                       ends its lease; answered: a {@link FreezeStatus}
+ * thaw ID INSTANCE                         answered: true or false
+ * discard INSTANCE                         kills it if it is frozen
+ * voters NAME=ADDRESS,...                  the other voters
+ * delegate INSTANCE LIFE LIST LENGTH RIGHT DEADLINE UNTIL   a {@link RenewalOrder}, in nanoseconds
+ * deadlines ID                             answered: INSTANCE=NANOS,... of the guard's renewals
  * </pre>
  *
- * The guard answers a new connection with one line, {@code ready}, and {@code look} with the lines
- * of a {@link WireReport}.
+ * The guard answers a new connection with {@code ready} and {@link #VERSION}, {@code look} with the
+ * lines of a {@link WireReport}, and a command that has an ID with {@code answer ID TEXT}. It
+ * answers {@code lease} with {@code frozen INSTANCE EPOCH} if that came too late.
  */
 public final class GuardSocket implements AutoCloseable {
 
@@ -55,6 +72,9 @@ public final class GuardSocket implements AutoCloseable {
 
     /** The kernel's limit for the path of a Unix domain socket (sun_path), less the final zero. */
     public static final int LONGEST_PATH = 107;
+
+    /** The second line of a guard that knows the commands from {@code freezelimit} on. */
+    public static final String VERSION = "version 2";
 
     /** No lease is this long; a later end means that the two clocks differ. */
     private static final long LONGEST_LEASE_NANOS = 3_600_000_000_000L;
@@ -64,6 +84,20 @@ public final class GuardSocket implements AutoCloseable {
     private final Path path;
     private final ServerSocketChannel server;
     private final Thread thread;
+    private volatile Renewer renewer = (voters, due) -> {};
+    private Map<NodeName, String> voters = Map.of();
+
+    /** Sends the guard's renewals. */
+    public interface Renewer {
+
+        /**
+         * Tells of an order. Must not block.
+         *
+         * @param voters the other voters' addresses
+         * @param due when the order needs a renewal at the earliest
+         */
+        void ordered(Map<NodeName, String> voters, Moment due);
+    }
 
     /**
      * Binds the socket and starts to listen, on a thread named {@code guard-socket}.
@@ -85,6 +119,11 @@ public final class GuardSocket implements AutoCloseable {
         thread.start();
     }
 
+    /** Names what sends the renewals; without one, leases end while the app server stands still. */
+    public void renewBy(Renewer sender) {
+        renewer = sender;
+    }
+
     private void serve() {
         while (server.isOpen()) {
             try (SocketChannel connection = server.accept()) {
@@ -100,7 +139,8 @@ public final class GuardSocket implements AutoCloseable {
     private void converse(SocketChannel connection) {
         try {
             guard.connectionOpened();
-            connection.write(ByteBuffer.wrap("ready\n".getBytes(StandardCharsets.UTF_8)));
+            connection.write(
+                    ByteBuffer.wrap(("ready\n" + VERSION + "\n").getBytes(StandardCharsets.UTF_8)));
             BufferedReader lines =
                     new BufferedReader(
                             new InputStreamReader(
@@ -136,7 +176,37 @@ public final class GuardSocket implements AutoCloseable {
         guard.heard();
         String[] words = line.split(" ");
         switch (words[0] + "/" + (words.length - 1)) {
-            case "lease/3" -> guard.lease(InstanceName.of(words[1]), validity(words[3], nowNanos));
+            case "lease/3" -> {
+                Epoch epoch = new Epoch(Long.parseLong(words[2]));
+                if (guard.lease(InstanceName.of(words[1]), epoch, validity(words[3], nowNanos))) {
+                    return List.of("frozen " + words[1] + " " + epoch);
+                }
+            }
+            case "freezelimit/2" ->
+                    guard.freezeLimit(
+                            InstanceName.of(words[1]), Duration.ofMillis(Long.parseLong(words[2])));
+            case "freeze/2" -> {
+                return answer(words, guard.freeze(InstanceName.of(words[2])));
+            }
+            case "thaw/2" -> {
+                return answer(words, guard.thaw(InstanceName.of(words[2])));
+            }
+            case "discard/1" -> guard.discard(InstanceName.of(words[1]));
+            case "voters/1" ->
+                    voters =
+                            Stream.of(words[1].split(","))
+                                    .map(one -> one.split("=", 2))
+                                    .collect(
+                                            Collectors.toMap(
+                                                    one -> NodeName.of(one[0]), one -> one[1]));
+            case "delegate/7" -> delegate(words, nowNanos);
+            case "deadlines/1" -> {
+                return answer(
+                        words,
+                        guard.renewedDeadlines().entrySet().stream()
+                                .map(one -> one.getKey() + "=" + one.getValue())
+                                .collect(Collectors.joining(",")));
+            }
             case "child/4" ->
                     guard.child(
                             InstanceName.of(words[1]),
@@ -175,6 +245,25 @@ public final class GuardSocket implements AutoCloseable {
             default -> throw new IllegalArgumentException("no such command: '" + line + "'");
         }
         return List.of();
+    }
+
+    private static List<String> answer(String[] command, Object text) {
+        return List.of("answer " + command[1] + " " + text);
+    }
+
+    private void delegate(String[] words, long nowNanos) {
+        long[] numbers = Stream.of(words).skip(2).mapToLong(Long::parseLong).toArray();
+        RenewalOrder order =
+                new RenewalOrder(
+                        InstanceName.of(words[1]),
+                        new LeaseRenewal.Entry(
+                                new ListNumber(numbers[0], numbers[1]),
+                                Duration.ofNanos(numbers[2])),
+                        Duration.ofNanos(numbers[3]),
+                        new Moment(numbers[4]),
+                        new Moment(validity(words[7], nowNanos)));
+        guard.delegate(order);
+        renewer.ordered(voters, order.deadline().minus(order.right().dividedBy(2)));
     }
 
     private static List<VirtualAddress> addresses(String word) {

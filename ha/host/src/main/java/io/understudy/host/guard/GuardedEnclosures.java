@@ -9,9 +9,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** The enclosures of instances; all calls come under the guard's lock. */
@@ -76,19 +77,29 @@ final class GuardedEnclosures {
                 .map(Held::instance);
     }
 
+    /** Returns the instance's enclosures that need its lease and have a process. */
+    List<Enclosure> populated(InstanceName instance) {
+        MarkedProcesses now = new MarkedProcesses();
+        return known.entrySet().stream()
+                .filter(one -> one.getValue().equals(new Held(instance, ChildKind.LEASED, false)))
+                .map(Map.Entry::getKey)
+                .filter(enclosure -> enclosure.populated(now))
+                .toList();
+    }
+
     /** The app server is gone: all that lives in them must die. */
     void abandon() {
         known.replaceAll((one, held) -> new Held(held.instance(), held.kind(), true));
         clean.clear();
-        killUnless(leased -> false);
+        killUnless((instance, enclosure) -> false);
     }
 
     /**
-     * Kills what lives in those of instances that have no lease, and in all that were abandoned.
+     * Kills what lives in leased ones that may not live, and in all that were abandoned.
      *
      * @return whether something was found alive; then ask again soon
      */
-    boolean killUnless(Predicate<InstanceName> leased) {
+    boolean killUnless(BiPredicate<InstanceName, Enclosure> mayLive) {
         boolean found = false;
         MarkedProcesses now = new MarkedProcesses();
         Iterator<Map.Entry<Enclosure, Held>> all = known.entrySet().iterator();
@@ -98,7 +109,8 @@ final class GuardedEnclosures {
             Held held = one.getValue();
             boolean may =
                     !held.over()
-                            && (held.kind() == ChildKind.BOUND || leased.test(held.instance()));
+                            && (held.kind() == ChildKind.BOUND
+                                    || mayLive.test(held.instance(), enclosure));
             if (may) {
                 clean.remove(enclosure);
                 killed.remove(enclosure);

@@ -1,9 +1,13 @@
 package io.understudy.host.guard;
 
 import io.understudy.core.instance.InstanceName;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -15,6 +19,12 @@ public final class LeaseEnds {
 
     private final Map<InstanceName, Long> leases = new HashMap<>();
 
+    /** The deadlines that the guard has obtained itself, while they are the later ones. */
+    private final Map<InstanceName, Long> renewed = new HashMap<>();
+
+    /** The leases whose end {@link #takeExpired} has reported. */
+    private final Set<InstanceName> expired = new HashSet<>();
+
     /**
      * Sets a lease.
      *
@@ -23,15 +33,44 @@ public final class LeaseEnds {
      *     from its end, as hundreds do several times a second
      */
     boolean set(InstanceName instance, long validUntilNanos, long now) {
+        expired.remove(instance);
         if (validUntilNanos == 0) {
+            renewed.remove(instance);
             return leases.remove(instance) != null;
         }
-        Long before = leases.put(instance, validUntilNanos);
-        return before == null || validUntilNanos - before < 0 || before - now < ENOUGH_NANOS;
+        renewed.computeIfPresent(instance, (name, own) -> own - validUntilNanos > 0 ? own : null);
+        long until = renewed.getOrDefault(instance, validUntilNanos);
+        Long before = leases.put(instance, until);
+        return before == null || until - before < 0 || before - now < ENOUGH_NANOS;
+    }
+
+    /** Extends a lease by the guard's own renewal, unless it has run out. */
+    void renew(InstanceName instance, long validUntilNanos, long now) {
+        if (isValid(instance, now) && validUntilNanos - leases.get(instance) > 0) {
+            leases.put(instance, validUntilNanos);
+            renewed.put(instance, validUntilNanos);
+        }
+    }
+
+    Map<InstanceName, Long> renewed() {
+        return Map.copyOf(renewed);
+    }
+
+    /** Returns whether the lease has run out, once for each time that it does. */
+    boolean takeExpired(InstanceName instance, long now) {
+        return leases.containsKey(instance) && !isValid(instance, now) && expired.add(instance);
+    }
+
+    List<InstanceName> takeExpired(long now) {
+        List<InstanceName> over = new ArrayList<>(leases.keySet());
+        over.removeIf(instance -> !takeExpired(instance, now));
+        return over;
     }
 
     void clear() {
         leases.clear();
+        renewed.clear();
+        expired.clear();
     }
 
     boolean isEmpty() {

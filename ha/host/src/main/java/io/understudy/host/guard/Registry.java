@@ -96,6 +96,8 @@ public final class Registry {
         all.addAll(table.family(roots));
         all.removeIf(p -> !table.isAlive(p));
         MarkedProcesses before = new MarkedProcesses();
+        // An empty one may still be frozen.
+        groups.stream().filter(g -> !g.populated(before)).forEach(g -> g.signal(before));
         groups.removeIf(g -> !g.populated(before));
         Set<Long> found = new HashSet<>();
         all.forEach(process -> found.add(process.pid()));

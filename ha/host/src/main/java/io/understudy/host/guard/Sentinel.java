@@ -72,7 +72,8 @@ final class Sentinel implements AutoCloseable {
                         echo 1 >"$name/cgroup.kill"
                     else
                         for round in 1 2 3; do kill -9 $(cat "$name/cgroup.procs"); done
-                    fi ;;
+                    fi
+                    [ ! -e "$name/cgroup.freeze" ] || echo 0 >"$name/cgroup.freeze" ;;
                 group:*) mark=${name%%/*}/ ;;
                 esac
             done <"$registry"

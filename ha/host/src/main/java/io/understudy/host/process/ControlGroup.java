@@ -8,6 +8,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,11 +131,15 @@ public record ControlGroup(Path directory) implements Enclosure {
     /** Returns whether a process lives in it or below it; false if it is not there. */
     @Override
     public boolean populated(MarkedProcesses now) {
+        return events().contains("populated 1");
+    }
+
+    private String events() {
         // In one piece: one that is removed while it is read fails with "no such device".
         try (FileInputStream events = new FileInputStream(directory + "/cgroup.events")) {
-            return new String(events.readAllBytes(), US_ASCII).contains("populated 1");
+            return new String(events.readAllBytes(), US_ASCII);
         } catch (IOException gone) {
-            return false;
+            return "";
         }
     }
 
@@ -162,8 +167,42 @@ public record ControlGroup(Path directory) implements Enclosure {
         }
     }
 
+    /** Asks the kernel to freeze it; false if it cannot, as before Linux 5.2. */
+    public boolean freeze() {
+        return writeFreeze('1');
+    }
+
+    /** Lets its processes run again; does nothing if it is not frozen. */
+    public void thaw() {
+        writeFreeze('0');
+    }
+
+    private boolean writeFreeze(char state) {
+        try {
+            Files.write(
+                    directory.resolve("cgroup.freeze"),
+                    new byte[] {(byte) state},
+                    StandardOpenOption.WRITE);
+            return true;
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    /** Returns whether a process lives in it that is not frozen. */
+    public boolean isRunning() {
+        String events = events();
+        return events.contains("populated 1") && !events.contains("frozen 1");
+    }
+
+    /** A group stays frozen when its processes are killed, and the next start in it would hang. */
     @Override
     public void signal(MarkedProcesses now) {
+        sendKill(now);
+        thaw();
+    }
+
+    private void sendKill(MarkedProcesses now) {
         try {
             // A directory that is no control group has no such file and must not get one.
             if (Files.exists(directory.resolve("cgroup.kill"))) {

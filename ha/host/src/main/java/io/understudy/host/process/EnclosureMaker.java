@@ -4,6 +4,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,16 @@ public record EnclosureMaker(String node, Optional<Path> groups) {
                         + " Delegate=yes): what services leave in the background is found by a mark"
                         + " in its environment");
         return marks;
+    }
+
+    /** Returns whether its enclosures can be frozen. The root group never has the file. */
+    public boolean canFreeze() {
+        return groups.map(Path::getParent)
+                .filter(
+                        own ->
+                                Files.exists(own.resolve("cgroup.freeze"))
+                                        || !Files.exists(own.resolve("cgroup.events")))
+                .isPresent();
     }
 
     /** Makes marks only, which every host has. */

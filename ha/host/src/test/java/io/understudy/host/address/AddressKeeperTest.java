@@ -119,6 +119,25 @@ class AddressKeeperTest {
     }
 
     @Test
+    void aSuspendedAddressIsNotRefusedAndReturnsOnlyWhenItIsServedAgain() {
+        keeper.serve(NMS, List.of(ADDRESS));
+        run(1_000, true);
+
+        assertTrue(keeper.suspend(NMS));
+        run(1_000, true);
+        assertFalse(here());
+
+        keeper.serve(NMS, List.of(ADDRESS));
+        run(1_000, true);
+        assertTrue(here());
+        assertEquals(List.of("comes", "comes"), moves);
+
+        keeper.suspend(NMS);
+        keeper.release(NMS);
+        assertEquals(List.of("comes", "comes", "left"), moves);
+    }
+
+    @Test
     void whatTheKernelIsToldNeverOutlivesTheLease() {
         keeper.serve(NMS, List.of(ADDRESS));
         run(1_000, true);

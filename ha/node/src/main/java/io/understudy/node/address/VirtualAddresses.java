@@ -256,6 +256,15 @@ public final class VirtualAddresses {
     }
 
     /**
+     * Notes that the guard has frozen the instance, and keeps the addresses until {@link #take}.
+     */
+    public synchronized void suspended() {
+        taken = false;
+        here.clear();
+        hereSince = Optional.empty();
+    }
+
+    /**
      * Has the addresses go; returns when none is left.
      *
      * @throws AddressException if one is still there

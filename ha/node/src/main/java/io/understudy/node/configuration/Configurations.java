@@ -185,6 +185,7 @@ public final class Configurations {
         GroupFile.withChallengeFactor(YamlDocument.parse(document).orThrow().tree())
                 .forEach(group -> notices.add(notice("CHALLENGE_FACTOR", Map.of("group", group))));
         notices.addAll(DatabaseNotices.of(before, wanted));
+        notices.addAll(FreezeNotices.of(wanted));
         if (dryRun || same) {
             boolean interrupts = effects.stream().anyMatch(e -> e.kind().interrupts());
             boolean commands = !OrdinaryChange.of(before, after);
@@ -307,7 +308,7 @@ public final class Configurations {
         if (!problems.isEmpty()) {
             throw new InvalidConfigurationException(problems);
         }
-        List<Sentence> notices = new ArrayList<>();
+        List<Sentence> notices = new ArrayList<>(FreezeNotices.of(found));
         servers.notices()
                 .forEach(
                         n ->

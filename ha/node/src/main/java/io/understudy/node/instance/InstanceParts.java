@@ -80,6 +80,12 @@ public final class InstanceParts implements AutoCloseable {
     private final HookRunner hooks;
     private volatile Optional<Epoch> coming = Optional.empty();
 
+    /** A frozen database would not answer, and count as failed. */
+    private volatile boolean frozen;
+
+    /** From a thaw until the services have passed their probes. */
+    private volatile boolean resuming;
+
     /**
      * Prepares everything; nothing is started.
      *
@@ -210,6 +216,9 @@ public final class InstanceParts implements AutoCloseable {
     }
 
     public List<DatabaseFacts> databases() {
+        if (frozen) {
+            return engines.keySet().stream().map(DatabaseFacts::stopped).toList();
+        }
         List<DatabaseFacts> all = engines.values().stream().map(DatabaseEngine::observe).toList();
         all.forEach(hung::observed);
         return all;
@@ -315,6 +324,8 @@ public final class InstanceParts implements AutoCloseable {
             case SERVICES_STOP -> stopServices(step.epoch());
             case DATABASE_STOP -> stopDatabases(step.epoch());
             case KILL -> kill(step.epoch());
+            case FREEZE -> freeze();
+            case THAW -> thaw();
             case DATABASE_STANDBY -> follow(step.epoch());
             case REPLICATE_SYNC -> replicate(step.epoch(), ReplicationMode.SYNCHRONOUS, JOIN_LIMIT);
             case REPLICATE_ASYNC ->
@@ -417,16 +428,20 @@ public final class InstanceParts implements AutoCloseable {
         coming = Optional.of(epoch);
         // Also without directories: one that is added later is sent at once.
         files.serve(epoch);
-        hooks.run(instance(), Hook.Moment.BEFORE_START, epoch);
+        if (!resuming) {
+            hooks.run(instance(), Hook.Moment.BEFORE_START, epoch);
+        }
         // Before the services, which may listen at them.
         addresses.take();
     }
 
     private StepOutcome startServices(Epoch epoch) throws InterruptedException, ExecutionException {
+        Hook.Moment hook = resuming ? Hook.Moment.AFTER_RESUME : Hook.Moment.AFTER_START;
+        resuming = false;
         StepOutcome outcome = await(services.startAll(epoch), settings.timers().startLimit());
         engines.values().forEach(DatabaseEngine::settle);
         if (outcome == StepOutcome.DONE) {
-            hooks.begin(instance(), Hook.Moment.AFTER_START, epoch);
+            hooks.begin(instance(), hook, epoch);
         }
         return outcome;
     }
@@ -557,13 +572,39 @@ public final class InstanceParts implements AutoCloseable {
         return volumes.state(ServiceFacts.DATA_VOLUME).flatMap(VolumeState::problem);
     }
 
+    private StepOutcome freeze() throws InterruptedException {
+        frozen = true;
+        boolean fit = services.freeze();
+        if (!made.guard().orElseThrow().freeze(configured.name()) || !fit) {
+            return StepOutcome.FAILED;
+        }
+        addresses.suspended();
+        files.stop();
+        return StepOutcome.DONE;
+    }
+
+    /** The addresses come first, as the processes may be listening on them. */
+    private StepOutcome thaw() throws InterruptedException, AddressException {
+        addresses.take();
+        if (!made.guard().orElseThrow().thaw(configured.name())) {
+            return StepOutcome.FAILED;
+        }
+        frozen = false;
+        resuming = true;
+        services.thawed();
+        return StepOutcome.DONE;
+    }
+
     private StepOutcome kill(Epoch epoch) throws Exception {
+        made.guard().ifPresent(guard -> guard.discard(configured.name()));
+        resuming = false;
         addresses.drop();
         CompletionStage<Void> killed = services.stopAll(StopMode.KILL);
         files.stop();
         for (DatabaseEngine engine : engines.values()) {
             engine.stop(epoch, StopMode.KILL, KILL_LIMIT);
         }
+        frozen = false;
         StepOutcome outcome = await(killed, KILL_LIMIT);
         gone(epoch);
         return outcome;

@@ -17,6 +17,7 @@ import io.understudy.core.recovery.Settings;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.child.Children;
+import io.understudy.host.child.GuardedLeases;
 import io.understudy.host.volume.VolumeWatch;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
@@ -81,19 +82,22 @@ public record Instances(
             GroupConfiguration group,
             InstanceConfiguration instance,
             Optional<Duration> leastLease) {
-        Timers timers = group.timers().forInstances(group.instances().size());
         return new Settings(
                 self,
                 instance.name(),
                 instance.home(),
                 instance.backup(),
-                leastLease.map(timers::withLeastLease).orElse(timers),
+                group.timers().inForce(group.instances().size(), leastLease),
                 group.failover() == GroupConfiguration.Mode.AUTOMATIC,
                 group.fallback() == GroupConfiguration.Mode.AUTOMATIC,
                 data(instance),
                 group.onQuorumLoss() == QuorumLoss.CONTINUE && leastLease.isEmpty(),
                 instance.copies().filter(plan -> !plan.moved().isEmpty()).isPresent(),
                 data(instance).present());
+    }
+
+    Optional<GuardedLeases> guard() {
+        return children.guard().leases();
     }
 
     /** Several databases move together, so the most careful of their settings counts for all. */

@@ -4,7 +4,9 @@ import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Lease;
+import io.understudy.core.lease.RenewalOrder;
 import io.understudy.core.ledger.Ledger;
+import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
@@ -24,6 +26,7 @@ import io.understudy.node.report.PeerProblem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +109,7 @@ public final class InstanceLoop implements AutoCloseable {
                                                                     .database(instance, event)));
         }
         around.guard().noLease(instance, situation.epoch());
+        tellFreezeLimit(settings());
         post(new Event.Start());
     }
 
@@ -156,6 +160,12 @@ public final class InstanceLoop implements AutoCloseable {
 
     public void settings(Settings settings) {
         around.decisions().run(() -> recovery = new Recovery(settings));
+        tellFreezeLimit(settings);
+    }
+
+    private void tellFreezeLimit(Settings settings) {
+        Duration limit = settings.freezes() ? settings.timers().freezeLimit() : Duration.ZERO;
+        around.guard().leases().ifPresent(guard -> guard.freezeLimit(instance, limit));
     }
 
     public void post(Event event) {
@@ -191,6 +201,17 @@ public final class InstanceLoop implements AutoCloseable {
             return;
         }
         Moment now = now();
+        if (situation.held() && !now.isBefore(situation.validUntil())) {
+            // The guard may have renewed the lease while this process stood still.
+            around.guard()
+                    .leases()
+                    .flatMap(guard -> guard.renewedPast(instance, situation.validUntil()))
+                    .ifPresent(until -> decide(new Event.GuardRenewed(until), now));
+        }
+        decide(event, now);
+    }
+
+    private void decide(Event event, Moment now) {
         Situation before = situation;
         Decision decision = recovery.decide(before, event, now);
         // First, so that who sees that something failed also finds out why.
@@ -233,8 +254,28 @@ public final class InstanceLoop implements AutoCloseable {
                     .ifPresentOrElse(
                             until -> around.guard().lease(instance, g.epoch(), until),
                             () -> around.guard().noLease(instance, g.epoch()));
+        } else if (effect instanceof Effect.DelegateRenewal d) {
+            delegate(d);
         } else {
             around.decisions().carryOut(() -> beginLater(effect));
+        }
+    }
+
+    private void delegate(Effect.DelegateRenewal effect) {
+        Map<NodeName, String> others = around.leases().otherVoters();
+        if (!others.isEmpty()) {
+            around.leases()
+                    .delegate(instance, effect.until())
+                    .map(
+                            entry ->
+                                    new RenewalOrder(
+                                            instance,
+                                            entry,
+                                            effect.right(),
+                                            effect.deadline(),
+                                            effect.until()))
+                    .ifPresent(
+                            order -> around.guard().leases().orElseThrow().delegate(order, others));
         }
     }
 

@@ -42,7 +42,7 @@ final class Lane {
 
     /**
      * @param steps carry out steps; may all be taken by slow ones
-     * @param urgent carry out kills
+     * @param urgent carry out kills and freezes
      * @param leaseHolds asked right before a step that needs the lease begins
      * @param ended gets the end of each step
      */
@@ -83,7 +83,8 @@ final class Lane {
         busy = true;
         current = step;
         try {
-            ExecutorService threads = step.step() == Step.KILL ? urgent : steps;
+            boolean stops = step.step() == Step.KILL || step.step() == Step.FREEZE;
+            ExecutorService threads = stops ? urgent : steps;
             running = threads.submit(() -> carryOut(step));
         } catch (RejectedExecutionException closing) {
             settle();

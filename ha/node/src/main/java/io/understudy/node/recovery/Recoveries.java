@@ -10,6 +10,7 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PathFacts;
@@ -123,6 +124,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                 new Observations(
                         loops, around.timer(), around.workers(), around.nanos(), report::ask);
         around.leases().whenFreed(name -> loop(name).ifPresent(l -> l.post(new Event.Wake(true))));
+        around.guard().leases().ifPresent(guard -> guard.whenFrozen(this::frozen));
         around.peering().heartbeat().listen(around.happenings());
         around.peering().heartbeat().listen(this);
         around.peering().reports().listen(this::reported);
@@ -130,6 +132,10 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         CommonBeat.every(around.timer(), FIGURES_EVERY, this::tellFigures);
         Absences absences = new Absences(loops, around.leases(), around.peering().proof());
         CommonBeat.every(around.timer(), ABSENCES_EVERY, absences::tell);
+    }
+
+    private void frozen(InstanceName instance, Epoch epoch) {
+        loop(instance).ifPresent(loop -> loop.post(new Event.GuardFroze(epoch)));
     }
 
     private void tellFigures() {
@@ -176,7 +182,12 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
             for (InstanceConfiguration instance : group.instances()) {
                 if (instance.concerns(self)) {
                     wanted.add(instance.name());
-                    place(Instances.settings(self, group, instance, leastLease), group, instance);
+                    Settings settings = Instances.settings(self, group, instance, leastLease);
+                    boolean guarded = around.guard().leases().isPresent();
+                    place(
+                            guarded ? settings.guarded(instance.freezes()) : settings,
+                            group,
+                            instance);
                 }
             }
         }
@@ -285,6 +296,12 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         }
     }
 
+    /** It may have a new disk, and an operator may let that vote without the ledger. */
+    @Override
+    public void restarted(NodeName peer) {
+        eachWith(peer, loop -> loop.post(new Event.HistoryLost()));
+    }
+
     @Override
     public void byMainChanged(PeerFacts facts) {
         postToAll(facts, false);
@@ -366,7 +383,8 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                                         of.able(),
                                         of.databasePrimary(),
                                         of.failed(),
-                                        onBoth(loop, of)));
+                                        onBoth(loop, of),
+                                        of.frozen()));
                     }
                 });
     }

@@ -117,6 +117,7 @@ final class ReportMaker {
                 || before.restarted() != after.restarted()
                 || before.initializing() != after.initializing()
                 || before.held() != after.held()
+                || before.frozen() != after.frozen()
                 || !before.epoch().equals(after.epoch())
                 || !before.degraded().equals(after.degraded())
                 || !before.ledger().equals(after.ledger())
@@ -138,7 +139,7 @@ final class ReportMaker {
         of.files().forEach(d -> text.append(d.role()).append(d.current()).append(d.problem()));
         of.addresses().forEach(a -> text.append(a.address()).append(a.reached()).append(a.rival()));
         of.waiting().forEach(w -> text.append(w.part()).append(w.name()));
-        text.append(of.stops());
+        text.append(of.stops()).append(of.frozen());
         return text.toString();
     }
 
@@ -171,7 +172,8 @@ final class ReportMaker {
                 loop.parts().waiting(),
                 s.failed() ? loop.trouble().orElse(null) : null,
                 NodeExplainer.stops(loop.evidence()),
-                seen.files().stream().map(f -> DirectoryView.of(node.name().value(), f)).toList());
+                seen.files().stream().map(f -> DirectoryView.of(node.name().value(), f)).toList(),
+                s.frozen());
     }
 
     /** For as long as the other node may need it: an age makes every report news. */

@@ -38,6 +38,7 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
      * @param waiting changes of the configuration that what runs there does not have yet
      * @param trouble what failed there, in words that outlive the service's own; null: nothing did
      * @param stops what stops it from what, as {@link io.understudy.core.explain.NodeWord#stops}
+     * @param frozen whether its processes are frozen; false from release f481223b and earlier
      */
     public record OfInstance(
             Phase phase,
@@ -61,10 +62,12 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
             List<ClusterView.Waiting> waiting,
             String trouble,
             List<String> stops,
-            List<DirectoryView> files) {
+            List<DirectoryView> files,
+            Boolean frozen) {
 
         /** One of an earlier version does not tell everything. */
         public OfInstance {
+            frozen = Boolean.TRUE.equals(frozen);
             files = files == null ? List.of() : List.copyOf(files);
             stops = stops == null ? List.of() : List.copyOf(stops);
             waiting = waiting == null ? List.of() : List.copyOf(waiting);

@@ -4,7 +4,9 @@ import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.files.DirectoryKeys;
 import io.understudy.core.config.group.InstanceConfiguration;
+import io.understudy.core.config.service.RunsOn;
 import io.understudy.core.config.service.ServiceConfiguration;
+import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.text.Phrase;
 import io.understudy.host.child.Children;
@@ -68,6 +70,41 @@ public record HostChecks(Children children, Path data) {
             check(directory).ifPresent(why -> all.add(new Lack(instance.name() + ".files", why)));
         }
         return all;
+    }
+
+    /**
+     * Why this host kills an instance that is meant to be frozen.
+     *
+     * @param unit has a watchdog; null if the host has no freezer
+     */
+    public record Unfreezable(String instance, String unit) {}
+
+    /** Returns what keeps this host from freezing the instance. */
+    public List<Unfreezable> unfreezable(InstanceConfiguration instance) {
+        String name = instance.name().value();
+        if (!instance.freezes() || children.guard().leases().isEmpty()) {
+            return List.of();
+        }
+        if (!children.canFreeze()) {
+            return List.of(new Unfreezable(name, null));
+        }
+        return instance.running(RunsOn.ACTIVE).services().stream()
+                .filter(service -> service.kind() == ServiceKind.SYSTEMD)
+                .map(service -> service.runBy().orElseThrow())
+                .filter(this::hasWatchdog)
+                .map(unit -> new Unfreezable(name, unit))
+                .toList();
+    }
+
+    private boolean hasWatchdog(String unit) {
+        try {
+            return new Systemctl(children, data).show(unit, LIMIT).hasWatchdog();
+        } catch (IOException reportedAsALack) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** A directory within the data directory is created at its first use. */

@@ -61,6 +61,11 @@ interface ServiceBody {
     /** Sends SIGKILL to what runs of it; takes milliseconds. Whether that was enough, stop says. */
     void kill() throws InterruptedException;
 
+    /** Returns whether it survives being frozen. */
+    default boolean canFreeze() {
+        return true;
+    }
+
     /** Returns the processes it consists of, the main one first; none if unknown. */
     List<Long> processes();
 

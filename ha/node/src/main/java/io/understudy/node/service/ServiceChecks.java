@@ -4,14 +4,15 @@ import io.understudy.cluster.document.YamlDocument;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.config.group.GroupConfiguration;
+import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.node.NodeName;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -30,8 +31,8 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     /** On the wire: group files. */
     record Asked(String groups) {}
 
-    /** On the wire. */
-    record Told(List<HostChecks.Lack> lacks) {}
+    /** On the wire; an older node names nothing that it cannot freeze. */
+    record Told(List<HostChecks.Lack> lacks, List<HostChecks.Unfreezable> unfreezable) {}
 
     /**
      * What was found.
@@ -39,24 +40,30 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
      * @param lacks by node, this one first
      * @param notAsked nodes that did not answer in time
      */
-    public record Findings(Map<NodeName, List<HostChecks.Lack>> lacks, Set<NodeName> notAsked) {}
+    public record Findings(
+            Map<NodeName, List<HostChecks.Lack>> lacks,
+            Map<NodeName, List<HostChecks.Unfreezable>> unfreezable,
+            Set<NodeName> notAsked) {}
 
     /** Answers for this host from now on. */
     public ServiceChecks {
-        server.handle(PATH, request -> new Told(own(request.as(Asked.class).groups())));
+        server.handle(PATH, request -> own(request.as(Asked.class).groups()));
     }
 
-    private List<HostChecks.Lack> own(String groups) {
+    private Told own(String groups) {
         return own(
                 YamlDocument.groups(groups, ValidationContext.unknown()).value().orElse(List.of()));
     }
 
-    private List<HostChecks.Lack> own(List<GroupConfiguration> groups) {
-        return groups.stream()
-                .flatMap(g -> g.instances().stream())
-                .filter(i -> i.concerns(self))
-                .flatMap(i -> host.lacks(i).stream())
-                .toList();
+    private Told own(List<GroupConfiguration> groups) {
+        List<InstanceConfiguration> here =
+                groups.stream()
+                        .flatMap(g -> g.instances().stream())
+                        .filter(i -> i.concerns(self))
+                        .toList();
+        return new Told(
+                here.stream().flatMap(i -> host.lacks(i).stream()).toList(),
+                here.stream().flatMap(i -> host.unfreezable(i).stream()).toList());
     }
 
     /**
@@ -76,13 +83,23 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
                 asked.put(node, client.call(node, PATH, new Asked(text), Told.class, LIMIT));
             }
         }
-        Map<NodeName, List<HostChecks.Lack>> lacks = new LinkedHashMap<>();
-        Set<NodeName> notAsked = new TreeSet<>();
+        Findings found =
+                new Findings(new LinkedHashMap<>(), new LinkedHashMap<>(), new TreeSet<>());
         if (here) {
-            lacks.put(self, own(groups));
+            add(found, self, own(groups));
         }
-        asked.forEach((node, answer) -> await(node, answer, lacks, notAsked));
-        return new Findings(lacks, notAsked);
+        asked.forEach(
+                (node, answer) ->
+                        PeerClient.answered(node, answer, LIMIT.plusMillis(500))
+                                .ifPresentOrElse(
+                                        told -> add(found, node, told),
+                                        () -> found.notAsked().add(node)));
+        return found;
+    }
+
+    private static void add(Findings found, NodeName node, Told told) {
+        found.lacks().put(node, told.lacks());
+        found.unfreezable().put(node, Objects.requireNonNullElse(told.unfreezable(), List.of()));
     }
 
     private static Set<NodeName> nodes(List<GroupConfiguration> groups) {
@@ -91,16 +108,5 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
                 .filter(i -> !i.services().isEmpty() || i.hasReplicatedData())
                 .flatMap(i -> Stream.of(i.home(), i.backup()))
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static void await(
-            NodeName node,
-            CompletionStage<Told> answer,
-            Map<NodeName, List<HostChecks.Lack>> lacks,
-            Set<NodeName> notAsked) {
-        PeerClient.answered(node, answer, LIMIT.plusMillis(500))
-                .ifPresentOrElse(
-                        told -> lacks.put(node, new ArrayList<>(told.lacks())),
-                        () -> notAsked.add(node));
     }
 }

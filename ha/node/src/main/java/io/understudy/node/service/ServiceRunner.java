@@ -44,6 +44,7 @@ public final class ServiceRunner implements AutoCloseable {
     private final Object lock = new Object();
 
     private boolean wanted;
+    private boolean frozen;
     private boolean closed;
     private Epoch epoch = Epoch.NONE;
     private CompletableFuture<Void> starting = CompletableFuture.completedFuture(null);
@@ -125,6 +126,10 @@ public final class ServiceRunner implements AutoCloseable {
                 starting = new CompletableFuture<>();
                 CompletableFuture<Void> begun = starting;
                 stopping.whenComplete((done, problem) -> begin(begun));
+            } else if (frozen) {
+                frozen = false;
+                advance();
+                ticks.soon(look);
             } else if (starting.isDone()
                     && services.present().stream()
                             .anyMatch(SupervisedService::hasFailedCritically)) {
@@ -156,6 +161,7 @@ public final class ServiceRunner implements AutoCloseable {
                 stopping = new CompletableFuture<>();
             }
             wanted = false;
+            frozen = false;
             ticks.end(look);
             cut = starting;
             done = stopping;
@@ -176,6 +182,35 @@ public final class ServiceRunner implements AutoCloseable {
             launched.whenComplete((begun, problem) -> work.endSoon(all, done, limit));
         }
         return done.minimalCompletionStage();
+    }
+
+    /**
+     * Stops probing and restarting, because the guard freezes the services; until {@link #startAll}
+     * or {@link #stopAll}.
+     *
+     * @return false if they must be killed instead
+     */
+    public boolean freeze() throws InterruptedException {
+        synchronized (lock) {
+            frozen = true;
+            for (SupervisedService service : services.all()) {
+                if (!service.canFreeze()) {
+                    return false;
+                }
+                service.frozen();
+            }
+            return wanted;
+        }
+    }
+
+    /** The services run again; {@link #startAll} completes when they have passed their probes. */
+    public void thawed() {
+        synchronized (lock) {
+            services.all().forEach(service -> service.thawed(nanos.getAsLong()));
+            if (starting.isDone()) {
+                starting = new CompletableFuture<>();
+            }
+        }
     }
 
     /** While {@code hold}, what runs is watched and not restarted: somebody works on it. */
@@ -291,7 +326,7 @@ public final class ServiceRunner implements AutoCloseable {
     }
 
     private void advance() {
-        if (!wanted) {
+        if (!wanted || frozen) {
             return;
         }
         boolean room = !services.makesRoom();

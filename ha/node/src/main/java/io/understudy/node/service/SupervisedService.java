@@ -43,6 +43,11 @@ final class SupervisedService {
     private Optional<String> problem = Optional.empty();
     private boolean busy;
 
+    /** Whether it is busy with a probe, and whether that probe has met a freeze. */
+    private boolean probing;
+
+    private boolean probeFrozen;
+
     /** Whether a manual start was requested since the last manual stop began. */
     private boolean startRequested;
 
@@ -174,6 +179,8 @@ final class SupervisedService {
             return step;
         }
         busy = true;
+        probing = step == Step.PROBE;
+        probeFrozen = false;
         ticket++;
         if (step == Step.LAUNCH) {
             launching = new CompletableFuture<>();
@@ -204,8 +211,37 @@ final class SupervisedService {
         down(now, why, now + spacing());
     }
 
+    /** Returns whether it can be frozen now: nothing starts or stops it at this moment. */
+    boolean canFreeze() {
+        return (!busy || probing) && body().canFreeze();
+    }
+
+    /** Its processes are frozen. Users have none, so the presence server must let them go. */
+    void frozen() throws InterruptedException {
+        probeFrozen = true;
+        if (versions.kind() == ServiceKind.USERS) {
+            ticket++;
+            body().kill();
+            stopped();
+        }
+    }
+
+    /** Its processes run again, and have to pass a probe as after a start. */
+    void thawed(long now) {
+        if (condition == ServiceCondition.RUNNING
+                || condition == ServiceCondition.DOWN
+                || condition == ServiceCondition.STARTING) {
+            condition = ServiceCondition.STARTING;
+            since = now;
+            nextProbe = now;
+        }
+    }
+
     void probed(ProbeResult result, long now) {
         busy = false;
+        if (probeFrozen) {
+            return;
+        }
         boolean starting = condition != ServiceCondition.RUNNING;
         long usual = ProbePace.whileRunning(now, versions.intervalNanos());
         nextProbe = starting ? ProbePace.whileStarting(now, launched) : usual;
@@ -286,6 +322,7 @@ final class SupervisedService {
     CompletableFuture<Void> beginManualStop() {
         CompletableFuture<Void> begun = quiesce();
         busy = true;
+        probing = false;
         startRequested = false;
         return begun;
     }

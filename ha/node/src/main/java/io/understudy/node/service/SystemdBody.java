@@ -166,6 +166,11 @@ final class SystemdBody implements ServiceBody {
         }
     }
 
+    @Override
+    public boolean canFreeze() {
+        return !seen.hasWatchdog();
+    }
+
     /** As systemd accounts for the unit, where it does; as old as the last look. */
     @Override
     public Optional<Counted> counted() {

@@ -21,7 +21,7 @@ record SystemdUnit(String name, Map<String, String> properties) {
     static final String PROPERTIES =
             "LoadState,ActiveState,SubState,UnitFileState,Result,NRestarts,MainPID,ControlGroup,"
                     + "Slice,MemoryCurrent,CPUUsageNSec,Restart,DropInPaths,TriggeredBy,UpheldBy,"
-                    + "WantedBy,RequiredBy,ConsistsOf,Wants,Type";
+                    + "WantedBy,RequiredBy,ConsistsOf,Wants,Type,WatchdogUSec";
 
     private static final Set<String> AT_BOOT = Set.of("enabled", "enabled-runtime");
 
@@ -58,6 +58,11 @@ record SystemdUnit(String name, Map<String, String> properties) {
     /** Active for systemd because its command went well, not because anything runs. */
     boolean hasExited() {
         return serves() && get("SubState").equals("exited");
+    }
+
+    /** Returns whether systemd ends it when it stops reporting, as it does while frozen. */
+    boolean hasWatchdog() {
+        return !Set.of("", "0", "infinity").contains(get("WatchdogUSec"));
     }
 
     boolean isEnabled() {

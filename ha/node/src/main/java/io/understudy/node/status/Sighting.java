@@ -174,7 +174,7 @@ final class Sighting {
         boolean automatic = group.failover() == GroupConfiguration.Mode.AUTOMATIC;
         List<NodeReport.OfInstance> told = nodes().flatMap(n -> seen(n).stream()).toList();
         List<ClusterView.Database> databases =
-                told.stream().flatMap(o -> o.databases().stream()).toList();
+                told.stream().flatMap(FrozenViews::databases).toList();
         return new ClusterView.Instance(
                 i.name().value(),
                 i.home().value(),
@@ -203,7 +203,7 @@ final class Sighting {
                 offers.stream()
                         .map(o -> new ClusterView.Action(o.action().name(), o.offered(), o.why()))
                         .toList(),
-                told.stream().flatMap(o -> o.services().stream()).toList(),
+                told.stream().flatMap(o -> FrozenViews.services(o, i)).toList(),
                 databases,
                 Takeovers.of(
                         timers,

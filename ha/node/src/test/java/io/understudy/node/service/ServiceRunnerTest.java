@@ -126,6 +126,29 @@ class ServiceRunnerTest {
     }
 
     @Test
+    void aFrozenServiceIsNeitherProbedNorRestartedAndIsProbedAgainAfterTheThaw() throws Exception {
+        Path works = Files.createFile(data.resolve("works"));
+        Probe probe = new Probe.Command(List.of("test", "-e", works.toString()));
+        await(
+                run(process("a", probe, Duration.ofSeconds(1), 3, "sleep 60"))
+                        .startAll(new Epoch(1)));
+        ServiceFacts before = only();
+        Wait.until("no start is in progress", LIMIT, runner::freeze);
+
+        Files.delete(works);
+        TimeUnit.MILLISECONDS.sleep(2_500);
+        assertEquals(before, only());
+
+        runner.thawed();
+        CompletionStage<Void> resumed = runner.startAll(new Epoch(2));
+        TimeUnit.MILLISECONDS.sleep(200);
+        assertFalse(resumed.toCompletableFuture().isDone());
+        Files.createFile(works);
+        await(resumed);
+        assertEquals(before, only());
+    }
+
+    @Test
     void startsInOrderAndStopsInReverse() throws Exception {
         Probe marked = new Probe.Command(List.of("test", "-e", data.resolve("a.up").toString()));
         String journal = data.resolve("journal").toString();

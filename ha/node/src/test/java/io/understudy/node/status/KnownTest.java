@@ -56,7 +56,8 @@ class KnownTest {
                         List.of(),
                         null,
                         List.of(),
-                        List.of());
+                        List.of(),
+                        false);
         Situation justStarted = Situation.begin(new Moment(0));
         Known known = Known.of(Optional.of(justStarted), Optional.empty(), Optional.of(report));
         assertEquals(Optional.of(entry), known.ledger());

@@ -4,6 +4,8 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.archive.ClassArchive;
 import io.understudy.cli.remote.Endpoints;
+import io.understudy.cluster.peer.Secret;
+import io.understudy.cluster.votes.RenewalSender;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.host.address.HostAddresses;
 import io.understudy.host.guard.Guard;
@@ -94,7 +96,11 @@ final class Launcher {
             // Closed after the guard: a refused connection tells peers that nothing runs here.
             keep(GuardPort.open(setup, guard));
             keep(guard);
-            keep(new GuardSocket(guard, data.run().resolve("guard.sock"), System::nanoTime));
+            GuardSocket socket =
+                    keep(
+                            new GuardSocket(
+                                    guard, data.run().resolve("guard.sock"), System::nanoTime));
+            sendRenewals(setup, guard, socket);
             if (!manner.ofDemo()) {
                 Endpoints.Entry entry = new Endpoints.Entry(setup.url(), data.tokenFile());
                 keep(Endpoints.of(console.environment()).announce(entry));
@@ -107,6 +113,22 @@ final class Launcher {
             throw console.failure(ExitCode.FAILED, "node.failed", setup.node().name(), e);
         } finally {
             closeAll();
+        }
+    }
+
+    /** A node that ran without this port before an upgrade still starts. */
+    private void sendRenewals(NodeSetup setup, Guard guard, GuardSocket socket) {
+        RenewalSender.Source source =
+                new RenewalSender.Source(guard::renewalDue, guard::nextRenewal, guard::renewed);
+        try {
+            socket.renewBy(
+                    keep(new RenewalSender(setup.node(), Secret.load(setup.secret()), source))
+                            ::ordered);
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} Until then, a pause of the server can cost its leases.",
+                    e.getMessage());
         }
     }
 

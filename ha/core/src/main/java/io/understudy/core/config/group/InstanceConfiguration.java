@@ -7,6 +7,7 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.service.Hook;
 import io.understudy.core.config.service.RunsOn;
 import io.understudy.core.config.service.ServiceConfiguration;
+import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Set;
  * @param hooks at most one for each moment
  * @param copies the backup plan, if any
  * @param files the replicated directories
+ * @param onLeaseLoss as written; see {@link #freezes}
  */
 public record InstanceConfiguration(
         InstanceName name,
@@ -38,7 +40,34 @@ public record InstanceConfiguration(
         List<Integer> ports,
         List<Hook> hooks,
         Optional<CopyPlan> copies,
-        List<DirectoryConfiguration> files) {
+        List<DirectoryConfiguration> files,
+        Optional<LeaseLoss> onLeaseLoss) {
+
+    /** Creates an instance with the default for {@code on-lease-loss}. */
+    public InstanceConfiguration(
+            InstanceName name,
+            NodeName home,
+            NodeName backup,
+            List<String> addresses,
+            List<ServiceConfiguration> services,
+            List<DatabaseConfiguration> databases,
+            List<Integer> ports,
+            List<Hook> hooks,
+            Optional<CopyPlan> copies,
+            List<DirectoryConfiguration> files) {
+        this(
+                name,
+                home,
+                backup,
+                addresses,
+                services,
+                databases,
+                ports,
+                hooks,
+                copies,
+                files,
+                Optional.empty());
+    }
 
     public InstanceConfiguration {
         addresses = List.copyOf(addresses);
@@ -52,6 +81,21 @@ public record InstanceConfiguration(
     /** Returns whether only a node with current data may serve it. */
     public boolean hasReplicatedData() {
         return !databases.isEmpty() || !files.isEmpty();
+    }
+
+    /**
+     * Returns whether it is frozen when its lease runs out. By default it is not if a resource
+     * agent or an {@code after-stop} hook may have to end something that freezing does not reach.
+     */
+    public boolean freezes() {
+        return onLeaseLoss
+                .map(LeaseLoss.FREEZE::equals)
+                .orElseGet(
+                        () ->
+                                services.stream().noneMatch(s -> s.kind() == ServiceKind.OCF)
+                                        && hooks.stream()
+                                                .noneMatch(
+                                                        h -> h.moment() == Hook.Moment.AFTER_STOP));
     }
 
     /** Returns the parsed {@link #addresses}. */
@@ -71,7 +115,8 @@ public record InstanceConfiguration(
                 ports,
                 hooks,
                 copies,
-                files);
+                files,
+                onLeaseLoss);
     }
 
     /** Returns whether the instance is standalone. */
@@ -87,7 +132,17 @@ public record InstanceConfiguration(
                         .map(a -> a.on(Set.copyOf(List.of(newHome, newBackup))).toString())
                         .toList();
         return new InstanceConfiguration(
-                name, newHome, newBackup, left, services, databases, ports, hooks, copies, files);
+                name,
+                newHome,
+                newBackup,
+                left,
+                services,
+                databases,
+                ports,
+                hooks,
+                copies,
+                files,
+                onLeaseLoss);
     }
 
     /** Returns the other node of the pair; the same one where there is no other. */

@@ -8,6 +8,7 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.files.DirectoryKeys;
 import io.understudy.core.config.group.GroupConfiguration.Assignment;
 import io.understudy.core.config.group.InstanceConfiguration;
+import io.understudy.core.config.group.LeaseLoss;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
@@ -89,6 +90,15 @@ final class InstanceKeys {
         List<Hook> hooks =
                 keys.rare("hooks", HookKeys.KIND, List.of(), i -> i.hooks())
                         .describe("commands that are run when it starts or stops");
+        Optional<LeaseLoss> onLeaseLoss =
+                keys.optional(
+                                "on-lease-loss",
+                                ValueType.word(LeaseLoss.class),
+                                i -> i.onLeaseLoss())
+                        .describe(
+                                "`freeze`; `kill` with an OCF service or an `after-stop` hook",
+                                "what becomes of its processes when [the lease runs"
+                                        + " out](../groups.md#when-the-lease-runs-out)");
         ValueType<Databases> list =
                 new DatabaseKeys(new ColdDatabaseKeys(context, addresses)).kind();
         Databases databases =
@@ -131,7 +141,8 @@ final class InstanceKeys {
                 ports,
                 hooks,
                 copies,
-                files);
+                files,
+                onLeaseLoss);
     }
 
     private NodeName usualHome() {

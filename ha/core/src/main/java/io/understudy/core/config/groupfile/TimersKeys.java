@@ -20,9 +20,6 @@ import java.util.Optional;
  */
 final class TimersKeys {
 
-    private static final Map<String, Timers> PROFILES =
-            Map.of("fast", Timers.FAST, "classic", Timers.CLASSIC);
-
     private TimersKeys() {}
 
     /**
@@ -30,7 +27,7 @@ final class TimersKeys {
      */
     static ValueType<Timers> kind(boolean full) {
         return new ValueType<>(
-                "fast, classic, or [single values](#timers)",
+                "fast, rapid, classic, or [single values](#timers)",
                 TimersKeys::read,
                 timers -> full ? timers.byKey() : written(timers));
     }
@@ -70,7 +67,7 @@ final class TimersKeys {
         if (value.get() instanceof Map) {
             return group.section(key).flatMap(TimersKeys::values);
         }
-        Timers profile = PROFILES.get(value.get().toString());
+        Timers profile = Timers.PROFILES.get(value.get().toString());
         if (profile == null) {
             group.report(
                     key,
@@ -100,7 +97,7 @@ final class TimersKeys {
     }
 
     private static Object written(Timers timers) {
-        return PROFILES.entrySet().stream()
+        return Timers.PROFILES.entrySet().stream()
                 .filter(profile -> profile.getValue().equals(timers))
                 .<Object>map(Map.Entry::getKey)
                 .findFirst()

@@ -23,6 +23,8 @@ public record Hook(Moment moment, List<String> run, Duration limit, boolean requ
         BEFORE_START,
         /** Once the services are healthy; non-blocking. */
         AFTER_START,
+        /** Instead of both start hooks, once frozen services are healthy again; non-blocking. */
+        AFTER_RESUME,
         /** Before a clean stop of services and addresses; blocking. */
         BEFORE_STOP,
         /** After any stop; non-blocking. */

@@ -239,6 +239,10 @@ public final class MariaDbEngine implements DatabaseEngine {
             Lineage.branch(host);
         }
         files.becomesPrimary(epoch);
+        if (role == DatabaseRole.PRIMARY) {
+            // After a thaw, commits may be waiting for the standby, and block what follows.
+            semiSync.set(mode);
+        }
         accountRepair.repairNow();
         if (!schema.isIntact()) {
             schema.repair();

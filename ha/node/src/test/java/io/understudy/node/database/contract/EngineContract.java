@@ -11,6 +11,7 @@ import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.Wait;
+import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.StopMode;
 import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.DatabaseException;
@@ -129,6 +130,35 @@ abstract class EngineContract {
                 beta.promote(2);
                 assertEquals(Set.of(), writers.missingOn(beta));
             }
+        }
+    }
+
+    @Test
+    void aPrimaryResumesInTheNextEpochWithItsWaitingCommitsAndItsStandby() throws Exception {
+        pair.pair();
+        List<ProcessId> before = alpha.processes();
+        try (Writers writers = new Writers(pair)) {
+            writers.awaitProgress();
+            beta.signal("STOP");
+            Future<List<String>> waiting =
+                    pair.workers.submit(() -> alpha.sql("INSERT INTO items VALUES (1)"));
+            assertThrows(TimeoutException.class, () -> waiting.get(1, TimeUnit.SECONDS));
+            alpha.signal("STOP");
+            pair.skip(Duration.ofSeconds(30));
+            alpha.signal("CONT");
+
+            try {
+                alpha.promote(2);
+                waiting.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+                writers.awaitProgress();
+            } finally {
+                beta.signal("CONT");
+            }
+
+            assertFalse(beta.follow(2, 0).seeded());
+            alpha.makeSynchronous(2);
+            assertTrue(alpha.processes().stream().anyMatch(before::contains), "it was restarted");
+            failOver(writers, alpha, beta, 3);
         }
     }
 
