@@ -37,6 +37,8 @@ public final class Lab implements AutoCloseable {
     private final Wires wires;
     private final Layout layout;
     private final Path directory;
+    private final boolean pair;
+    private String timers = "fast";
     private Cluster cluster;
 
     private Lab(Optional<LabArbiter> arbiter) throws IOException {
@@ -49,6 +51,7 @@ public final class Lab implements AutoCloseable {
                         arbiter.isPresent() ? Optional.empty() : Optional.of(Wires.DIRECT_NETWORK),
                         arbiter.map(kind -> kind.nodeFileLines(directory)).orElse(List.of()));
         wires = new Wires(Wires.OTHER_DEVICE);
+        pair = arbiter.isPresent();
     }
 
     /** Says why a lab cannot be made on this host; empty if it can. */
@@ -111,15 +114,18 @@ public final class Lab implements AutoCloseable {
 
     /** Makes a lab, starts the cluster and waits until both nodes are Normal. */
     public static Lab started() throws IOException {
-        return started(make());
+        return started(Optional.empty(), "fast");
     }
 
     /** Starts two servers with a gateway, and with neither a witness nor a direct link. */
     public static Lab startedPair(LabArbiter arbiter) throws IOException {
-        return started(make(Optional.of(arbiter)));
+        return started(Optional.of(arbiter), "fast");
     }
 
-    private static Lab started(Lab lab) throws IOException {
+    /** Starts a cluster with a witness, or with this arbiter, and with these timers. */
+    public static Lab started(Optional<LabArbiter> arbiter, String timers) throws IOException {
+        Lab lab = make(arbiter);
+        lab.timers = timers;
         try {
             lab.start();
             return lab;
@@ -135,7 +141,9 @@ public final class Lab implements AutoCloseable {
                 asClient(
                         () ->
                                 Cluster.startedAt(
-                                        layout, group("delay: 5s, restarts: 3"), this::place));
+                                        layout,
+                                        group("delay: 5s, restarts: 3"),
+                                        host -> wires.host(host).withControlGroup()));
     }
 
     /**
@@ -149,7 +157,7 @@ public final class Lab implements AutoCloseable {
         description: What the lab strikes
         nodes: [alpha, beta]
         assignment: active-standby
-        timers: fast
+        timers: %9$s
         failover: automatic
         fallback: manual
         instances:
@@ -170,7 +178,8 @@ public final class Lab implements AutoCloseable {
                         String.join("\", \"", Doorman.command(directory, SERVICE)),
                         SERVICE,
                         Wires.OTHER_DEVICE,
-                        keys);
+                        keys,
+                        timers);
     }
 
     /** Returns the cluster; ask it only {@link #asClient as the client}. */
@@ -285,6 +294,16 @@ public final class Lab implements AutoCloseable {
     /** Frames between all hosts are lost at random. */
     public void lose(int percent) {
         wires.lose(percent);
+    }
+
+    /** The switch forwards nothing, while all links stay up. */
+    public void dropAll() {
+        wires.dropAll();
+    }
+
+    /** Returns whether it has two servers and no witness. */
+    public boolean isPair() {
+        return pair;
     }
 
     /** Everything passes again between hosts that are plugged in. */

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Strikes a lab again and again and prints what a client at the address and a writer through it
@@ -23,25 +24,36 @@ public final class LabBenchmark {
     private final boolean inFull;
     private final Map<LabFault, List<LabTrial>> trials = new EnumMap<>(LabFault.class);
     private final Map<LabFault, Integer> failed = new EnumMap<>(LabFault.class);
+    private final boolean pair;
+    private final String timers;
     private Lab lab;
 
-    private LabBenchmark(PrintStream out, boolean inFull) {
+    private LabBenchmark(PrintStream out, boolean inFull, boolean pair, String timers) {
+        this.pair = pair;
+        this.timers = timers;
         this.out = out;
         this.inFull = inFull;
     }
 
     /**
      * Takes {@code --runs N} (10 if it is left out), {@code --brief} (causes last as long as in
-     * tests) and the names of faults (all if none is given); ends with status 1 if anything was
-     * lost, two served or any run failed, with 2 if no lab can be made here.
+     * tests), {@code --two-servers} (with the gateway), {@code --timers VALUE} (as in a group file)
+     * and the names of faults (all if none is given); ends with status 1 if anything was lost, two
+     * served or any run failed, with 2 if no lab can be made here.
      */
     public static void main(String[] arguments) throws IOException {
         int runs = USUAL_RUNS;
         boolean inFull = true;
+        boolean pair = false;
+        String timers = "fast";
         List<LabFault> faults = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i].equals("--runs") && i + 1 < arguments.length) {
                 runs = Integer.parseInt(arguments[++i]);
+            } else if (arguments[i].equals("--timers") && i + 1 < arguments.length) {
+                timers = arguments[++i];
+            } else if (arguments[i].equals("--two-servers")) {
+                pair = true;
             } else if (arguments[i].equals("--brief")) {
                 inFull = false;
             } else {
@@ -56,7 +68,7 @@ public final class LabBenchmark {
         if (faults.isEmpty()) {
             faults.addAll(List.of(LabFault.values()));
         }
-        System.exit(new LabBenchmark(System.out, inFull).run(faults, runs) ? 0 : 1);
+        System.exit(new LabBenchmark(System.out, inFull, pair, timers).run(faults, runs) ? 0 : 1);
     }
 
     private boolean run(List<LabFault> faults, int runs) throws IOException {
@@ -86,7 +98,7 @@ public final class LabBenchmark {
     private void once(LabFault fault, int number) throws IOException {
         try {
             if (lab == null) {
-                lab = Lab.started();
+                lab = Lab.started(Optional.of(LabArbiter.GATEWAY).filter(arbiter -> pair), timers);
             }
             String load = Host.load();
             LabTrial trial = LabTrial.of(fault, lab, inFull);

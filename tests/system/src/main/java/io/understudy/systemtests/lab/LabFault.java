@@ -6,6 +6,8 @@ import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Layout;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** What is done to a lab whose cluster is whole, and how it is mended. */
 public enum LabFault {
@@ -61,6 +63,29 @@ public enum LabFault {
             long server = lab.cluster().server(active);
             lab.cluster().stop(server);
             return () -> lab.cluster().cont(server);
+        }
+    },
+    /** The active node's app server stands still for 3 s, and its guard renews the lease. */
+    PAUSE_SERVER(100, Move.NEVER, 5, 5) {
+        @Override
+        Runnable strike(Lab lab, String active) {
+            Runnable check = sameProcesses(lab, active);
+            long server = lab.cluster().server(active);
+            lab.cluster().stop(server);
+            Await.pass(Duration.ofSeconds(3));
+            lab.cluster().cont(server);
+            return check;
+        }
+    },
+    /** The switch forwards nothing for 2 s, or for 5 s with two servers. */
+    SWITCH_OUTAGE(2500, Move.NEVER, 8, 8) {
+        @Override
+        Runnable strike(Lab lab, String active) {
+            Runnable check = sameProcesses(lab, active);
+            lab.dropAll();
+            Await.pass(Duration.ofSeconds(lab.isPair() ? 5 : 2));
+            lab.pass();
+            return check;
         }
     },
     /** Every process of the active host stands still, then goes on. */
@@ -213,6 +238,19 @@ public enum LabFault {
     /** Returns the aim where nothing but the end of the lease lets the other node serve. */
     private static long byTheLease() {
         return Timers.FAST.lease().plusMillis(500).toMillis();
+    }
+
+    /** Returns a check that service and database have not been restarted since this call. */
+    private static Runnable sameProcesses(Lab lab, String node) {
+        Supplier<List<Long>> processes =
+                () -> List.of(service(lab.cluster(), node), lab.cluster().postgres(node));
+        List<Long> before = processes.get();
+        return () -> {
+            List<Long> after = processes.get();
+            if (!after.equals(before)) {
+                throw new AssertionError("processes " + before + " were replaced by " + after);
+            }
+        };
     }
 
     private static long service(Cluster cluster, String node) {

@@ -1,5 +1,7 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.core.view.CastingView;
+import io.understudy.core.view.ClusterView;
 import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Layout;
@@ -9,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * One fault in a lab, watched from its eve until the cluster is whole again.
@@ -60,6 +63,9 @@ public record LabTrial(
             cluster.awaitWhole(Layout.BETA);
         }
         String before = cluster.active();
+        if (lab.isPair()) {
+            awaitCastingVote(cluster, before);
+        }
         try (Load load = cluster.load();
                 Prober four = new Prober(lab.place("client"), Lab.VIRTUAL_4, Lab.SERVICE);
                 Prober six = new Prober(lab.place("client"), Lab.VIRTUAL_6, Lab.SERVICE);
@@ -104,6 +110,24 @@ public record LabTrial(
                                             - began)),
                     load.finish());
         }
+    }
+
+    /** After a move, the vote follows the active node within seconds. */
+    private static void awaitCastingVote(Cluster cluster, String active) {
+        Predicate<CastingView> settled =
+                vote -> vote.mayAsk() && active.equals(vote.keeper()) && vote.sinceMillis() > 3_000;
+        Await.until(
+                "both nodes may take the casting vote",
+                LIMIT,
+                cluster::describe,
+                () ->
+                        Layout.NODES.stream()
+                                .allMatch(
+                                        node ->
+                                                cluster.status(node)
+                                                        .map(ClusterView::casting)
+                                                        .filter(settled)
+                                                        .isPresent()));
     }
 
     private static Duration longer(Prober.Gap one, Prober.Gap other) {

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.host.process.ControlGroup;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Place;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -70,6 +72,32 @@ public record Namespace(String name) implements Place {
                 .toList();
     }
 
+    /**
+     * Returns this host with a control group of its own, as a node on a real host has one. Without
+     * it, {@code ip netns exec} hides the control groups.
+     */
+    Place withControlGroup() {
+        String enter =
+                """
+                mount -t cgroup2 none /sys/fs/cgroup && mkdir -p /sys/fs/cgroup/$0 &&
+                    echo $$ >/sys/fs/cgroup/$0/cgroup.procs
+                exec "$@"
+                """;
+        return new Place() {
+            @Override
+            public List<String> command(List<String> command) {
+                return Namespace.this.command(
+                        Stream.concat(Stream.of("sh", "-c", enter, name), command.stream())
+                                .toList());
+            }
+
+            @Override
+            public void run(Runnable task) {
+                Namespace.this.run(task);
+            }
+        };
+    }
+
     @Override
     public void run(Runnable task) {
         Libc libc = Libc.load();
@@ -117,6 +145,20 @@ public record Namespace(String name) implements Place {
         if (Files.exists(file())) {
             killAll();
             Tool.run("ip netns delete " + name);
+        }
+        ControlGroup.mount()
+                .map(root -> root.resolve(name))
+                .filter(Files::isDirectory)
+                .ifPresent(Namespace::removeControlGroups);
+    }
+
+    private static void removeControlGroups(Path top) {
+        try (Stream<Path> tree = Files.walk(top)) {
+            tree.filter(Files::isDirectory)
+                    .sorted(Comparator.reverseOrder())
+                    .forEach(group -> new ControlGroup(group).remove());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

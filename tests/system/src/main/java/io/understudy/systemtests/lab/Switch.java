@@ -85,6 +85,11 @@ public final class Switch {
         return "ip -n " + namespace.name() + " link set " + port + " down";
     }
 
+    /** Nothing is forwarded, while all links stay up. */
+    void dropAll() {
+        filter("drop");
+    }
+
     /** Frames are lost at random. */
     void lose(int percent) {
         filter("numgen random mod 100 < " + percent + " drop");

@@ -219,6 +219,10 @@ public final class Wires {
         network.lose(percent);
     }
 
+    void dropAll() {
+        network.dropAll();
+    }
+
     /** Everything passes again between hosts that are plugged in. */
     public void pass() {
         network.pass();

@@ -155,6 +155,8 @@ class LabIT {
                 "POWER_LOSS",
                 "CUT_LINK",
                 "CUT_BETWEEN",
+                "PAUSE_SERVER",
+                "SWITCH_OUTAGE",
                 "MUTE",
                 "LOSE_STANDBY"
             })
