@@ -16,11 +16,13 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PathState;
 import io.understudy.core.peer.PeerFacts;
+import io.understudy.core.record.Recorded;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.recovery.Refusal;
 import io.understudy.core.recovery.Settings;
+import io.understudy.core.recovery.TakeoverRehearsal;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.time.Moment;
 import io.understudy.core.view.ClusterView;
@@ -132,6 +134,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         CommonBeat.every(around.timer(), FIGURES_EVERY, this::tellFigures);
         Absences absences = new Absences(loops, around.leases(), around.peering().proof());
         CommonBeat.every(around.timer(), ABSENCES_EVERY, absences::tell);
+        around.workers().execute(() -> TakeoverRehearsal.run().forEach(Recorded::effects));
     }
 
     private void frozen(InstanceName instance, Epoch epoch) {
