@@ -38,9 +38,9 @@ public final class LeaseBenchmark {
     private LeaseBenchmark() {}
 
     /**
-     * Takes {@code --minutes N} (60), {@code --leases} in milliseconds (1000,1500,2000) and {@code
-     * --busy N} threads that compute beside whatever else the host does (0); ends with status 1 if
-     * a lease was lost.
+     * Takes {@code --minutes N} (60), {@code --leases} in milliseconds (1000,1500,2000; 300 is
+     * {@code rapid}) and {@code --busy N} threads that compute beside whatever else the host does
+     * (0); ends with status 1 if a lease was lost.
      */
     public static void main(String[] arguments) throws IOException {
         Map<String, String> options = new LinkedHashMap<>();
@@ -139,12 +139,18 @@ public final class LeaseBenchmark {
 
         void start() throws IOException {
             String timers =
-                    "timers: { lease: %dms, renew-every: %dms }"
-                            .formatted(lease.toMillis(), lease.toMillis() / RENEWALS);
+                    isRapid()
+                            ? "timers: rapid"
+                            : "timers: { lease: %dms, renew-every: %dms }"
+                                    .formatted(lease.toMillis(), lease.toMillis() / RENEWALS);
             cluster.startAll(Layout.MEMBERS);
             cluster.apply(
                     Files.readString(cluster.layout().groupFile()).replace("timers: fast", timers));
             cluster.awaitWhole(Await.value("a node serves", Cluster.SETTLE, this::active));
+        }
+
+        private boolean isRapid() {
+            return lease.equals(Timers.RAPID.lease());
         }
 
         private Optional<String> active() {
@@ -186,7 +192,9 @@ public final class LeaseBenchmark {
                     Locale.ROOT,
                     "| %d ms | %d ms | %d%s | %d | %s | %d | %d |",
                     lease.toMillis(),
-                    Timers.FAST.with(Map.of(Timer.LEASE, lease)).right().toMillis(),
+                    (isRapid() ? Timers.RAPID : Timers.FAST.with(Map.of(Timer.LEASE, lease)))
+                            .right()
+                            .toMillis(),
                     lost,
                     stale,
                     epoch.get() - firstEpoch,

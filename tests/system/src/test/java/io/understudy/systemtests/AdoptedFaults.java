@@ -2,6 +2,7 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class AdoptedFaults {
     void run() throws IOException {
         try (WriteLoad started = new WriteLoad(hosts, server.client())) {
             load = started;
+            strike("switch outage", this::interruptNetwork);
             strike("switchover", this::move);
             strike("failback", this::move);
             strike("kill -9", () -> signal(active, "KILL"));
@@ -74,6 +76,17 @@ final class AdoptedFaults {
         hosts.type(host, "kill -%s $(pidof %s) || true".formatted(signal, server.program()));
         // The status may show the standby in sync until the node has noticed.
         Await.pass(Duration.ofSeconds(1));
+    }
+
+    /** The database server, and Zabbix's systemd unit where it runs, are frozen and resume. */
+    private void interruptNetwork() {
+        String oldest = "pgrep -ox %s; pgrep -ox zabbix_server || true".formatted(server.program());
+        String before = hosts.type(active, oldest);
+        hosts.lab().dropAll();
+        Await.pass(Duration.ofSeconds(5));
+        hosts.lab().pass();
+        load.awaitWrites();
+        assertEquals(before, hosts.type(active, oldest));
     }
 
     private void cutLink() {

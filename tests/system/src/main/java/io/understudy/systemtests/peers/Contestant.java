@@ -21,12 +21,17 @@ interface Contestant extends AutoCloseable {
     /** Understudy in the same lab. */
     final class Ours implements Contestant {
 
+        private final String timers;
         private Optional<Lab> lab = Optional.empty();
+
+        Ours(boolean tuned) {
+            timers = tuned ? "rapid" : "fast";
+        }
 
         @Override
         public PeerTrial strike(PeerFault fault, boolean inFull) throws IOException {
             if (lab.isEmpty()) {
-                lab = Optional.of(Lab.started());
+                lab = Optional.of(Lab.started(Optional.empty(), timers));
             }
             return PeerTrial.of(fault, LabTrial.of(fault.ours(), lab.get(), inFull));
         }

@@ -85,7 +85,7 @@ public final class PeerBenchmark {
     }
 
     private static List<String> contestants() {
-        List<String> all = new ArrayList<>(List.of(OURS));
+        List<String> all = new ArrayList<>(List.of(OURS, OURS + TUNED));
         for (PeerKind kind : PeerKind.values()) {
             all.add(kind.name().toLowerCase(Locale.ROOT));
             all.add(kind.name().toLowerCase(Locale.ROOT) + TUNED);
@@ -105,8 +105,8 @@ public final class PeerBenchmark {
         boolean tuned = name.endsWith(TUNED);
         Contestant contestant;
         String version = "";
-        if (name.equals(OURS)) {
-            contestant = new Contestant.Ours();
+        if (name.startsWith(OURS)) {
+            contestant = new Contestant.Ours(tuned);
         } else {
             PeerKind kind = PeerKind.valueOf(name.replace(TUNED, "").toUpperCase(Locale.ROOT));
             if (!kind.obstacle().isEmpty()) {

@@ -18,6 +18,7 @@ import java.util.List;
 enum PairFault {
     CUT_BETWEEN(PairFault::cutBetween),
     CABLE_PULLED(PairFault::cablePulled),
+    HICCUPS(PairFault::hiccups),
     ARBITER_LOST(PairFault::arbiterLost),
     ARBITER_AND_NODE_LOST(PairFault::arbiterAndNodeLost),
     SERVER_KILLED(PairFault::serverKilled),
@@ -73,6 +74,16 @@ enum PairFault {
             trial.recordOutage(trial.standby(), TAKEOVER);
         }
         trial.lab().plug(trial.active());
+    }
+
+    /** Each fault checks that the same processes serve afterwards. */
+    private static void hiccups(PairTrial trial) {
+        for (LabFault fault : List.of(LabFault.PAUSE_SERVER, LabFault.SWITCH_OUTAGE)) {
+            Runnable check = fault.strike(trial.lab(), trial.active());
+            trial.awaitServedBy(trial.active());
+            check.run();
+            trial.pair().awaitReady();
+        }
     }
 
     private static void arbiterLost(PairTrial trial) throws IOException {
