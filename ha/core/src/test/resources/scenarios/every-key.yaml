@@ -60,13 +60,13 @@
           critical: false
           delay: 5s
           restarts: 3
-      on-lease-loss: kill
       hooks:
         before-start: { run: [/dns, add], limit: 3s, required: true }
         after-start: { run: [/dns, add], limit: 5s }
         after-resume: { run: [/dns, add], limit: 5s }
         before-stop: { run: [/dns, remove], limit: 5s }
         after-stop: { run: [/dns, remove], limit: 5s }
+      on-lease-loss: kill
       databases:
         - name: both
           engine: postgresql

@@ -30,11 +30,11 @@
 - at: 0.timers
   write: slow
   says:
-    - "[0].timers is 'slow': write fast, classic, or a map of single values: lease, renew-every, lease-margin, relax-after, service-delay, probe-interval, probe-limit, start-limit, stop-limit, hand-over-limit, failed-retry, fallback-healthy, relogin-least, relogin-most"
+    - "[0].timers is 'slow': write fast, rapid, classic, or a map of single values: lease, renew-every, lease-margin, manager-timeout, freeze-limit, relax-after, service-delay, probe-interval, probe-limit, start-limit, stop-limit, hand-over-limit, failed-retry, fallback-healthy, relogin-least, relogin-most"
 - at: 0.timers.lease
   write: 1ms
   says:
-    - "[0].timers.lease is 1ms: choose from 500ms to 10m"
+    - "[0].timers.lease is 1ms: choose from 300ms to 10m"
 - at: 0.timers.challenge-factor
   write: x
   says:

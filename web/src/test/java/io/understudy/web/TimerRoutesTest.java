@@ -63,7 +63,7 @@ class TimerRoutesTest {
     @CsvSource({
         "lease=6s&lease-margin=4s&renew-every=200ms, lease-margin, , 3s, lease / 2",
         "lease=2s&lease-margin=250ms&renew-every=600ms, renew-every, , 583ms, (lease - lease-margin) / 3",
-        "lease=100ms, lease, 500ms, 10m, ",
+        "lease=100ms, lease, 300ms, 10m, ",
         "lease=3, lease, , , "
     })
     void saysBesideATimerWhatWouldDo(

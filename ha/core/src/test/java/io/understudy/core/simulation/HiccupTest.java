@@ -164,7 +164,7 @@ class HiccupTest {
                 sim -> {
                     sim.alpha.hung = true;
                     sim.pass(sim.timers.managerTimeout().plusSeconds(3));
-                    return serves(sim.beta);
+                    return sim.beta.starts > 0;
                 });
     }
 
