@@ -1,8 +1,8 @@
 package io.understudy.cluster.votes;
 
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.lease.ListNumber;
-import io.understudy.core.instance.InstanceName;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

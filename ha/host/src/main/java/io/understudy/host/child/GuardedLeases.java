@@ -1,8 +1,8 @@
 package io.understudy.host.child;
 
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.RenewalOrder;
-import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
 import io.understudy.host.guard.FreezeStatus;

@@ -1,7 +1,7 @@
 package io.understudy.host.guard;
 
-import io.understudy.core.lease.Epoch;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Epoch;
 import io.understudy.host.address.AddressKeeper;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Enclosure;
