@@ -5,9 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * A FAKE systemctl, for hosts without systemd: it is no systemd. It knows one unit, keeps its state
@@ -72,16 +70,6 @@ final class FakeSystemctl implements AutoCloseable {
         this.dropIn = RUNTIME.resolve(unit + ".d");
     }
 
-    /** Returns where the kernel shows control groups of version 2; empty if it does not. */
-    static Optional<Path> mount() throws IOException {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/self/mounts"))) {
-            return lines.map(line -> line.split(" "))
-                    .filter(words -> words.length > 2 && words[2].equals("cgroup2"))
-                    .map(words -> Path.of(words[1]))
-                    .findFirst();
-        }
-    }
-
     /**
      * Writes it.
      *
@@ -93,7 +81,8 @@ final class FakeSystemctl implements AutoCloseable {
     static FakeSystemctl in(Path directory, String slice, String unit, String command)
             throws IOException {
         FakeSystemctl fake =
-                new FakeSystemctl(directory, mount().orElseThrow(), slice + ".slice", unit);
+                new FakeSystemctl(
+                        directory, Host.controlGroups().orElseThrow(), slice + ".slice", unit);
         Files.createDirectory(directory);
         Path program =
                 Files.writeString(

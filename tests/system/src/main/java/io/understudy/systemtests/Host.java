@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -191,6 +192,16 @@ public final class Host {
             return Files.readString(PROC.resolve("loadavg")).split(" ")[0];
         } catch (IOException e) {
             return "?";
+        }
+    }
+
+    /** Returns where the kernel shows control groups of version 2; empty if it does not. */
+    public static Optional<Path> controlGroups() throws IOException {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/self/mounts"))) {
+            return lines.map(line -> line.split(" "))
+                    .filter(words -> words.length > 2 && words[2].equals("cgroup2"))
+                    .map(words -> Path.of(words[1]))
+                    .findFirst();
         }
     }
 }

@@ -93,7 +93,7 @@ class AgentIT {
         assumeTrue(Files.isExecutable(AGENT), "needs Debian's package resource-agents");
         assumeTrue(
                 "root".equals(System.getProperty("user.name"))
-                        && FakeSystemctl.mount().filter(Files::isWritable).isPresent(),
+                        && Host.controlGroups().filter(Files::isWritable).isPresent(),
                 "agents and units need root and control groups of version 2");
         cluster = Cluster.make();
         try {
@@ -160,7 +160,7 @@ class AgentIT {
     /** Where a node keeps the control groups of its agents; it leaves the empty directories. */
     private static Path groupOf(String node) throws IOException {
         int home = cluster.layout().data(node).toAbsolutePath().normalize().hashCode();
-        return FakeSystemctl.mount()
+        return Host.controlGroups()
                 .orElseThrow()
                 .resolve("understudy-" + node + "-" + Integer.toHexString(home));
     }

@@ -1,6 +1,5 @@
 package io.understudy.systemtests.lab;
 
-import io.understudy.host.process.ControlGroup;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Place;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -146,19 +146,22 @@ public record Namespace(String name) implements Place {
             killAll();
             Tool.run("ip netns delete " + name);
         }
-        ControlGroup.mount()
-                .map(root -> root.resolve(name))
-                .filter(Files::isDirectory)
-                .ifPresent(Namespace::removeControlGroups);
+        try {
+            Optional<Path> group = Host.controlGroups().map(root -> root.resolve(name));
+            if (group.filter(Files::isDirectory).isPresent()) {
+                removeControlGroups(group.get());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private static void removeControlGroups(Path top) {
+    /** The kernel refuses a group whose last process is still exiting; it stays, empty. */
+    private static void removeControlGroups(Path top) throws IOException {
         try (Stream<Path> tree = Files.walk(top)) {
             tree.filter(Files::isDirectory)
                     .sorted(Comparator.reverseOrder())
-                    .forEach(group -> new ControlGroup(group).remove());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+                    .forEach(group -> group.toFile().delete());
         }
     }
 }
