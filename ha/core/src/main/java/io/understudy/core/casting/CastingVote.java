@@ -76,7 +76,8 @@ record CastingVote(NodeName self, NodeName peer, boolean first, CastingRules rul
     }
 
     private Optional<Transition> yieldVote(CastingRecord ours, CastingRecord theirs) {
-        if (theirs.term() < ours.term() && ours.split() != SplitResult.LOST) {
+        boolean behind = theirs.term() < ours.term() || theirs.joined() < ours.joined();
+        if (behind && ours.split() != SplitResult.LOST) {
             // It never joined this term, so it lacks what was written before the term began.
             return change(ours.alone(), Cause.SPLIT_FOUND);
         }

@@ -51,6 +51,7 @@ final class PairInstance implements SimGuard.Guarded {
     private boolean exists;
     private long wakeAt;
     private long step;
+    private boolean claimedInSplit;
 
     PairInstance(PairNode node, Settings settings, PairSimulation.History history) {
         this.node = node;
@@ -190,6 +191,7 @@ final class PairInstance implements SimGuard.Guarded {
         } else if (effect instanceof Effect.ReadLedger) {
             ledger.read();
         } else if (effect instanceof Effect.ClaimLedger claim) {
+            claimedInSplit = node.sim.maySplit();
             ledger.claim(claim.epoch());
         } else if (effect instanceof Effect.WriteLedger write) {
             ledger.write(write.entry());
@@ -257,7 +259,8 @@ final class PairInstance implements SimGuard.Guarded {
     }
 
     private boolean thaw() {
-        if (history.holder != node && !node.sim.maySplit()) {
+        // The winner of a split may resume before it has heard of the split.
+        if (history.holder != node && !node.sim.maySplit() && !claimedInSplit) {
             throw new Checks.Violation(
                     node.name + " thaws " + name + " after the other node has served");
         }
