@@ -2,9 +2,7 @@ package io.understudy.batch.cluster;
 
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.peer.NamedThreads;
-import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.peer.PeerRefusal;
-import io.understudy.cluster.peer.PeerRequest;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.text.Phrase;
@@ -38,9 +36,12 @@ import java.util.concurrent.TimeoutException;
 /** Lists, opens and deletes the archives of all nodes. Names are looked up, never used as paths. */
 final class ArchiveCatalog implements AutoCloseable {
 
-    private static final String LIST = "/cluster-backup/list";
-    private static final String READ = "/cluster-backup/read";
-    private static final String DELETE = "/cluster-backup/delete";
+    private static final PeerEndpoint<Void, BackupArchives> LIST =
+            PeerEndpoint.nodeCall("/cluster-backup/list", Void.class, BackupArchives.class);
+    private static final PeerEndpoint<String, InputStream> READ =
+            PeerEndpoint.stream("/cluster-backup/read", String.class);
+    private static final PeerEndpoint<String, Void> DELETE =
+            PeerEndpoint.nodeCall("/cluster-backup/delete", String.class, Void.class);
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(6);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
@@ -64,15 +65,17 @@ final class ArchiveCatalog implements AutoCloseable {
         this.peers = new Peers(node);
         this.plans = plans;
         PeerServer server = node.server();
-        server.handleStream(
-                LIST,
-                (request, out) -> out.write(PeerJson.write(new BackupArchives(own(), List.of()))));
-        server.handleStream(READ, (request, out) -> Files.copy(ownFile(request), out));
-        server.handleStream(DELETE, (request, out) -> Files.delete(ownFile(request)));
+        server.handle(LIST, request -> new BackupArchives(own(), List.of()));
+        server.handleStream(READ, (request, out) -> Files.copy(ownFile(request.body()), out));
+        server.handle(
+                DELETE,
+                request -> {
+                    Files.delete(ownFile(request.body()));
+                    return null;
+                });
     }
 
-    private Path ownFile(PeerRequest request) throws IOException, PeerRefusal {
-        String name = request.as(String.class);
+    private Path ownFile(String name) throws IOException {
         return own().stream()
                 .filter(archive -> archive.name().equals(name))
                 .map(archive -> Path.of(archive.path()))
@@ -127,7 +130,7 @@ final class ArchiveCatalog implements AutoCloseable {
     private List<BackupArchive> list(NodeName name) throws IOException {
         return name.equals(node.node().name())
                 ? own()
-                : peers.ask(name, LIST, null, BackupArchives.class, PEER_TIMEOUT).archives();
+                : node.client().ask(name, LIST, null, PEER_TIMEOUT).archives();
     }
 
     BackupArchive find(String name) throws RefusedException {
@@ -146,15 +149,15 @@ final class ArchiveCatalog implements AutoCloseable {
     InputStream open(BackupArchive archive) throws IOException {
         return isOwn(archive)
                 ? Files.newInputStream(Path.of(archive.path()))
-                : peers.open(NodeName.of(archive.node()), READ, archive.name(), READ_TIMEOUT);
+                : node.client()
+                        .open(NodeName.of(archive.node()), READ, archive.name(), READ_TIMEOUT);
     }
 
     BackupArchive delete(BackupArchive archive) throws IOException {
         if (isOwn(archive)) {
             Files.delete(Path.of(archive.path()));
         } else {
-            peers.ask(
-                    NodeName.of(archive.node()), DELETE, archive.name(), Void.class, PEER_TIMEOUT);
+            node.client().ask(NodeName.of(archive.node()), DELETE, archive.name(), PEER_TIMEOUT);
         }
         return archive;
     }

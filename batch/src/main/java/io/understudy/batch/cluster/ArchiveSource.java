@@ -6,6 +6,7 @@ import io.understudy.cluster.backup.EntryReader;
 import io.understudy.cluster.backup.EntryWriter;
 import io.understudy.cluster.backup.RestorePlan;
 import io.understudy.cluster.configuration.Document;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.witness.ProductVersion;
@@ -40,10 +41,15 @@ import java.util.stream.Stream;
 /** Gathers the content of an archive from this node and the others, and serves them in turn. */
 final class ArchiveSource {
 
-    private static final String HOST = "/cluster-backup/host";
-    private static final String AUDIT = "/cluster-backup/audit";
-    private static final String DATABASE = "/cluster-backup/database";
-    private static final String UNCOPIED = "/cluster-backup/uncopied";
+    private static final PeerEndpoint<Void, BackupManifest.Host> HOST =
+            PeerEndpoint.nodeCall("/cluster-backup/host", Void.class, BackupManifest.Host.class);
+    private static final PeerEndpoint<Void, InputStream> AUDIT =
+            PeerEndpoint.stream("/cluster-backup/audit", Void.class);
+    private static final PeerEndpoint<BackupManifest.Database, InputStream> DATABASE =
+            PeerEndpoint.stream("/cluster-backup/database", BackupManifest.Database.class);
+    private static final PeerEndpoint<BackupManifest.Database, String[]> UNCOPIED =
+            PeerEndpoint.nodeCall(
+                    "/cluster-backup/uncopied", BackupManifest.Database.class, String[].class);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** A base backup begins with a checkpoint, during which nothing is sent. */
@@ -61,7 +67,7 @@ final class ArchiveSource {
         this.peers = new Peers(node);
         this.nodeFile = nodeFile.toAbsolutePath();
         this.secretFile = secretFile.toAbsolutePath();
-        node.server().handleStream(HOST, (request, out) -> out.write(PeerJson.write(host())));
+        node.server().handle(HOST, request -> host());
         node.server()
                 .handleStream(
                         AUDIT,
@@ -70,19 +76,9 @@ final class ArchiveSource {
                             addOwnAuditLog(writer);
                             writer.finish();
                         });
+        node.server().handleStream(DATABASE, (request, out) -> copy(request.body(), out));
         node.server()
-                .handleStream(
-                        DATABASE,
-                        (request, out) -> copy(request.as(BackupManifest.Database.class), out));
-        node.server()
-                .handleStream(
-                        UNCOPIED,
-                        (request, out) ->
-                                out.write(
-                                        PeerJson.write(
-                                                uncopiedHere(
-                                                        request.as(
-                                                                BackupManifest.Database.class)))));
+                .handle(UNCOPIED, request -> uncopiedHere(request.body()).toArray(String[]::new));
     }
 
     private BackupManifest.Host host() {
@@ -158,8 +154,7 @@ final class ArchiveSource {
             List<String> tables =
                     active.equals(node.node().name())
                             ? uncopiedHere(database)
-                            : List.of(
-                                    peers.ask(active, UNCOPIED, database, String[].class, TIMEOUT));
+                            : List.of(node.client().ask(active, UNCOPIED, database, TIMEOUT));
             return tables.isEmpty()
                     ? Optional.empty()
                     : Optional.of(
@@ -188,7 +183,7 @@ final class ArchiveSource {
     /** The file may have been edited since the start; the data needs the secret that is in use. */
     private String secret() throws IOException {
         byte[] content = Files.readAllBytes(secretFile);
-        if (!Secret.of(content).ofNodes().deriveHex(HOST).equals(node.derive(HOST))) {
+        if (!Secret.of(content).ofNodes().deriveHex(HOST.path()).equals(node.derive(HOST.path()))) {
             throw new BackupException(
                     Phrase.of("heard.backup-secret-changed", secretFile),
                     Phrase.of("backup.fix-and-repeat"));
@@ -200,7 +195,7 @@ final class ArchiveSource {
         List<BackupManifest.Host> hosts = new ArrayList<>(List.of(host()));
         for (NodeName peer : peers.all().keySet()) {
             try {
-                hosts.add(peers.ask(peer, HOST, null, BackupManifest.Host.class, TIMEOUT));
+                hosts.add(node.client().ask(peer, HOST, null, TIMEOUT));
             } catch (IOException e) {
                 warnings.add(Phrase.of("backup.without-node", peer));
             }
@@ -242,7 +237,8 @@ final class ArchiveSource {
         addLogs(writer, BackupManifest.EVENTS, node.data().resolve("events").resolve("log"), true);
         addOwnAuditLog(writer);
         for (BackupManifest.Host host : manifest.hosts().subList(1, manifest.hosts().size())) {
-            try (InputStream in = peers.open(NodeName.of(host.name()), AUDIT, null, TIMEOUT)) {
+            try (InputStream in =
+                    node.client().open(NodeName.of(host.name()), AUDIT, null, TIMEOUT)) {
                 EntryReader entries = new EntryReader(in);
                 for (Optional<String> name = entries.next();
                         name.isPresent();
@@ -294,7 +290,7 @@ final class ArchiveSource {
             copy(database, out);
             return;
         }
-        try (InputStream in = peers.open(active, DATABASE, database, DATABASE_TIMEOUT)) {
+        try (InputStream in = node.client().open(active, DATABASE, database, DATABASE_TIMEOUT)) {
             in.transferTo(out);
         } catch (IOException e) {
             throw notCopied(database, e);

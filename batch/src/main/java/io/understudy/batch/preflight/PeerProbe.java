@@ -2,6 +2,7 @@ package io.understudy.batch.preflight;
 
 import io.understudy.batch.preflight.Question.Reply;
 import io.understudy.batch.preflight.Question.What;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.core.copy.Finding;
 import io.understudy.core.copy.LinkFacts.Port;
 import io.understudy.core.node.NodeName;
@@ -23,10 +24,12 @@ import java.util.concurrent.ExecutionException;
 final class PeerProbe {
 
     /** Where members give bytes to be measured with. */
-    static final String BYTES = "/copies/bandwidth";
+    static final PeerEndpoint<Amount, InputStream> BYTES =
+            PeerEndpoint.stream("/copies/bandwidth", Amount.class);
 
     /** Where members answer questions. */
-    static final String QUESTIONS = "/copies/preflight";
+    static final PeerEndpoint<Question, Reply> QUESTIONS =
+            PeerEndpoint.call("/copies/preflight", Question.class, Reply.class);
 
     /** More than this is never sent for one round. */
     static final int MOST_BYTES = 16 * 1024 * 1024;
@@ -89,7 +92,7 @@ final class PeerProbe {
 
     /** Asks a member a question and does not wait; {@link #await} does. */
     CompletionStage<Reply> begin(NodeName peer, Question question, Duration limit) {
-        return access.client().call(peer, QUESTIONS, question, Reply.class, limit);
+        return access.client().call(peer, QUESTIONS, question, limit);
     }
 
     /** Connects to a port of a member, at each of its addresses until one takes it. */
@@ -116,12 +119,7 @@ final class PeerProbe {
         long end = access.nanos().getAsLong() + STEP.toNanos();
         int bytes = FIRST_BYTES;
         while (true) {
-            Finding<InputStream> stream =
-                    await(from, access.client().open(from, BYTES, new Amount(bytes), STEP));
-            if (stream.value().isEmpty()) {
-                return Finding.none(stream.problem());
-            }
-            try (InputStream in = stream.value().get()) {
+            try (InputStream in = access.client().open(from, BYTES, new Amount(bytes), STEP)) {
                 Round round = receive(in, end);
                 boolean late = access.nanos().getAsLong() - end >= 0;
                 if (late || round.nanos() >= ENOUGH.toNanos() || bytes >= MOST_BYTES) {

@@ -1,6 +1,5 @@
 package io.understudy.batch.preflight;
 
-import io.understudy.batch.preflight.PeerProbe.Amount;
 import io.understudy.batch.preflight.PeerProbe.Rounds;
 import io.understudy.batch.preflight.Question.Reply;
 import io.understudy.batch.preflight.Question.What;
@@ -69,7 +68,7 @@ public final class Preflight implements AutoCloseable {
         access.server()
                 .handleStream(
                         PeerProbe.BYTES,
-                        (request, out) -> PeerProbe.give(request.as(Amount.class).bytes(), out));
+                        (request, out) -> PeerProbe.give(request.body().bytes(), out));
     }
 
     /**
@@ -165,8 +164,8 @@ public final class Preflight implements AutoCloseable {
                 here);
     }
 
-    private Reply answer(PeerRequest request) throws PeerRefusal, InterruptedException {
-        Question question = request.as(Question.class);
+    private Reply answer(PeerRequest<Question> request) throws PeerRefusal, InterruptedException {
+        Question question = request.body();
         if (question.what() == What.TIME) {
             return answer(request.from(), question);
         }

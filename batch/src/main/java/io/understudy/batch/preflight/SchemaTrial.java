@@ -7,6 +7,7 @@ import io.understudy.batch.engine.Dump;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
 import io.understudy.cluster.peer.NamedThreads;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerRequest;
 import io.understudy.core.config.database.ColdDatabase;
@@ -44,10 +45,12 @@ final class SchemaTrial implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SchemaTrial.class.getName());
 
     /** Where the standby is asked to try. */
-    private static final String TRY = "/copies/trial";
+    private static final PeerEndpoint<Wish, Outcome> TRY =
+            PeerEndpoint.call("/copies/trial", Wish.class, Outcome.class);
 
     /** Where the node that serves gives a schema. */
-    private static final String OUTLINE = "/copies/outline";
+    private static final PeerEndpoint<Wanted, InputStream> OUTLINE =
+            PeerEndpoint.stream("/copies/outline", Wanted.class);
 
     /** The first byte of what is given: a schema, or why there is none. */
     private static final int SCHEMA = 'S';
@@ -73,8 +76,8 @@ final class SchemaTrial implements AutoCloseable {
         access.server().handleStream(OUTLINE, this::give);
     }
 
-    private Outcome answer(PeerRequest request) throws Exception {
-        Wish wish = request.as(Wish.class);
+    private Outcome answer(PeerRequest<Wish> request) throws Exception {
+        Wish wish = request.body();
         return new Outcome(problems(request.from(), wish.instance(), wish.databases()));
     }
 
@@ -109,8 +112,7 @@ final class SchemaTrial implements AutoCloseable {
         }
         Duration limit = LIMIT.plusSeconds(2);
         Wish wish = new Wish(instance, databases);
-        CompletionStage<Outcome> asked =
-                access.client().call(standby, TRY, wish, Outcome.class, limit);
+        CompletionStage<Outcome> asked = access.client().call(standby, TRY, wish, limit);
         return PeerProbe.await(standby, asked).map(Outcome::problems);
     }
 
@@ -150,12 +152,7 @@ final class SchemaTrial implements AutoCloseable {
 
     private String problem(NodeName from, InstanceName instance, ColdDatabase database) {
         Wanted wanted = new Wanted(instance, database.name());
-        Finding<InputStream> given =
-                PeerProbe.await(from, access.client().open(from, OUTLINE, wanted, LIMIT));
-        if (given.value().isEmpty()) {
-            return given.problem();
-        }
-        try (InputStream in = given.value().get()) {
+        try (InputStream in = access.client().open(from, OUTLINE, wanted, LIMIT)) {
             int kind = in.read();
             if (kind == PROBLEM) {
                 return new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -193,8 +190,8 @@ final class SchemaTrial implements AutoCloseable {
     }
 
     /** Gives a schema whole or not at all: half of one would look like a fault of who loads it. */
-    private void give(PeerRequest request, OutputStream out) throws Exception {
-        Wanted wanted = request.as(Wanted.class);
+    private void give(PeerRequest<Wanted> request, OutputStream out) throws Exception {
+        Wanted wanted = request.body();
         ColdDatabase database = database(wanted.instance(), wanted.database());
         ByteArrayOutputStream schema = new ByteArrayOutputStream();
         schema.write(SCHEMA);

@@ -1,6 +1,6 @@
 package io.understudy.batch.run;
 
-import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRequest;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -26,7 +26,8 @@ final class CopyMemory {
     /** So many databases in runs, as an answer has a largest size. */
     private static final int MOST_PARTS = 600;
 
-    private static final String PATH = "/copies/history";
+    private static final PeerEndpoint<About, Told> HISTORY =
+            PeerEndpoint.call("/copies/history", About.class, Told.class);
     private static final Duration LIMIT = Duration.ofMillis(900);
 
     /** On the wire. */
@@ -43,11 +44,11 @@ final class CopyMemory {
         this.node = node;
         this.views = views;
         this.runs = runs;
-        node.server().handle(PATH, this::answer);
+        node.server().handle(HISTORY, this::answer);
     }
 
-    private Told answer(PeerRequest request) throws Exception {
-        return here(request.as(About.class).instance());
+    private Told answer(PeerRequest<About> request) throws Exception {
+        return here(request.body().instance());
     }
 
     private Told here(InstanceName instance) {
@@ -112,9 +113,6 @@ final class CopyMemory {
     }
 
     private Optional<Told> ask(NodeName other, InstanceName instance) {
-        return PeerClient.answered(
-                other,
-                node.client().call(other, PATH, new About(instance), Told.class, LIMIT),
-                LIMIT.multipliedBy(2));
+        return node.client().tryAsk(other, HISTORY, new About(instance), LIMIT);
     }
 }

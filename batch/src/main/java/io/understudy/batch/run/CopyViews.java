@@ -3,7 +3,7 @@ package io.understudy.batch.run;
 import io.understudy.batch.run.LiveRecord.Live;
 import io.understudy.batch.set.Manifest;
 import io.understudy.batch.set.SetFolder;
-import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRequest;
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopyPlan;
@@ -27,7 +27,8 @@ import java.util.Optional;
 /** The copies that there are, for people: this node's own, and the other's by its word. */
 final class CopyViews {
 
-    private static final String PATH = "/copies/state";
+    private static final PeerEndpoint<Question, Answer> STATE =
+            PeerEndpoint.call("/copies/state", Question.class, Answer.class);
     private static final Duration LIMIT = Duration.ofMillis(900);
     private static final System.Logger LOG = System.getLogger(CopyViews.class.getName());
 
@@ -47,11 +48,11 @@ final class CopyViews {
         this.places = places;
         this.restore = restore;
         this.record = record;
-        node.server().handle(PATH, this::answer);
+        node.server().handle(STATE, this::answer);
     }
 
-    private Answer answer(PeerRequest request) throws Exception {
-        InstanceName instance = request.as(Question.class).instance();
+    private Answer answer(PeerRequest<Question> request) throws Exception {
+        InstanceName instance = request.body().instance();
         return new Answer(places.instance(instance).map(this::here).orElse(Map.of()));
     }
 
@@ -215,9 +216,6 @@ final class CopyViews {
         }
         NodeName other = instance.peerOf(node.node().name());
         Question question = new Question(instance.name());
-        return PeerClient.answered(
-                other,
-                node.client().call(other, PATH, question, Answer.class, LIMIT),
-                LIMIT.multipliedBy(2));
+        return node.client().tryAsk(other, STATE, question, LIMIT);
     }
 }

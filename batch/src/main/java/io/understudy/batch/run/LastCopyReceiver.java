@@ -1,6 +1,7 @@
 package io.understudy.batch.run;
 
 import io.understudy.batch.control.CopyRequest;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.CopyRunView;
 import io.understudy.node.access.NodeAccess;
@@ -18,7 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class LastCopyReceiver {
 
-    static final String PATH = "/copies/last";
+    static final PeerEndpoint<Request, Response> RESTORE =
+            PeerEndpoint.call("/copies/last", Request.class, Response.class);
 
     /** A takeover within this time after a last copy belongs to the same move. */
     private static final Duration TAKEOVER_WITHIN = Duration.ofMinutes(10);
@@ -40,7 +42,7 @@ final class LastCopyReceiver {
         this.node = node;
         this.copying = copying;
         this.record = record;
-        node.server().handle(PATH, request -> restore(request.as(Request.class)));
+        node.server().handle(RESTORE, request -> restore(request.body()));
     }
 
     synchronized Response restore(Request request) throws IOException {

@@ -1,7 +1,6 @@
 package io.understudy.batch.run;
 
 import io.understudy.batch.control.CopyRequest;
-import io.understudy.cluster.peer.PeerClient;
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -174,16 +173,8 @@ record LastCopySender(
             InstanceConfiguration instance, Map<String, String> sets) {
         NodeName standby = standby(instance);
         LastCopyReceiver.Request request = new LastCopyReceiver.Request(instance.name(), sets);
-        return PeerClient.answered(
-                        standby,
-                        node.client()
-                                .call(
-                                        standby,
-                                        LastCopyReceiver.PATH,
-                                        request,
-                                        LastCopyReceiver.Response.class,
-                                        CALL_LIMIT),
-                        CALL_LIMIT.plusSeconds(1))
+        return node.client()
+                .tryAsk(standby, LastCopyReceiver.RESTORE, request, CALL_LIMIT)
                 .map(LastCopyReceiver.Response::parts)
                 .orElse(List.of());
     }

@@ -10,6 +10,7 @@ import io.understudy.batch.set.SetId;
 import io.understudy.batch.set.SetOrigin;
 import io.understudy.batch.transfer.Acceptance;
 import io.understudy.batch.transfer.TransferException;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRequest;
 import io.understudy.core.copy.CopyRefusal;
 import io.understudy.core.copy.CopyRefusal.Code;
@@ -40,7 +41,8 @@ final class ReceivedSets implements Acceptance {
     static final String ARRIVED = "ARRIVAL";
 
     /** Where the sender asks how its set gets on. */
-    static final String PATH = "/copies/arrival";
+    static final PeerEndpoint<Question, CopyRunView.Part> ARRIVAL =
+            PeerEndpoint.call("/copies/arrival", Question.class, CopyRunView.Part.class);
 
     /**
      * A restore that failed here is tried again after so long, while there is nothing newer; each
@@ -80,7 +82,7 @@ final class ReceivedSets implements Acceptance {
         this.restore = restore;
         this.record = record;
         this.threads = threads;
-        node.server().handle(PATH, this::answer);
+        node.server().handle(ARRIVAL, this::answer);
     }
 
     @Override
@@ -258,8 +260,8 @@ final class ReceivedSets implements Acceptance {
     }
 
     /** Returns a part for the sender, or null where nothing can be said yet. */
-    private CopyRunView.Part answer(PeerRequest request) throws Exception {
-        Question question = request.as(Question.class);
+    private CopyRunView.Part answer(PeerRequest<Question> request) throws Exception {
+        Question question = request.body();
         InstanceName instance = question.instance();
         SetId id = question.set();
         Optional<RunPart> running = part(instance, question.database(), id, r -> !r.ended());

@@ -110,7 +110,7 @@ final class Sending implements AutoCloseable {
                 new ReceivedSets.Question(cold.instance(), cold.name(), set);
         try {
             return node.client()
-                    .call(standby(cold), ReceivedSets.PATH, question, CopyRunView.Part.class, CALL)
+                    .call(standby(cold), ReceivedSets.ARRIVAL, question, CALL)
                     .toCompletableFuture()
                     .get();
         } catch (ExecutionException e) {

@@ -47,7 +47,7 @@ public final class SetArrivals implements AutoCloseable {
      */
     public SetArrivals(PeerServer server, Acceptance acceptance) {
         this.acceptance = acceptance;
-        server.handleChannel(TransferProtocol.PATH, this::take);
+        server.handleChannel(TransferProtocol.CHANNEL, this::take);
     }
 
     private void take(PeerChannel channel) throws IOException {

@@ -90,7 +90,7 @@ public final class Transfer implements AutoCloseable {
 
     private static PeerChannel open(PeerClient members, NodeName peer) throws TransferException {
         try {
-            return members.channel(peer, TransferProtocol.PATH);
+            return members.channel(peer, TransferProtocol.CHANNEL);
         } catch (PeerException e) {
             Kind kind =
                     switch (e.kind()) {

@@ -4,6 +4,8 @@ import io.understudy.batch.set.Block;
 import io.understudy.batch.set.BlockEntry;
 import io.understudy.batch.set.SetId;
 import io.understudy.batch.set.SetOrigin;
+import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -28,7 +30,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class TransferProtocol {
 
     /** At which other members bring sets. */
-    static final String PATH = "/transfer/set";
+    static final PeerEndpoint<Void, PeerChannel> CHANNEL = PeerEndpoint.channel("/transfer/set");
 
     static final int MAGIC = 0x55535431;
 

@@ -69,7 +69,7 @@ class PeerProbeTest {
                 .handleStream(
                         PeerProbe.BYTES,
                         (request, out) -> {
-                            int bytes = request.as(PeerProbe.Amount.class).bytes();
+                            int bytes = request.body().bytes();
                             given.addAndGet(bytes);
                             PeerProbe.give(bytes, out);
                         });

@@ -2,6 +2,7 @@ package io.understudy.ejb.grid;
 
 import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
@@ -29,6 +30,10 @@ import java.util.concurrent.TimeUnit;
 final class GridTunnel implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(GridTunnel.class.getName());
+    private static final PeerEndpoint<Void, Boolean> RUNNING =
+            PeerEndpoint.call("/hazelcast/{name}", Void.class, Boolean.class);
+    private static final PeerEndpoint<Void, PeerChannel> TUNNEL =
+            PeerEndpoint.channel("/hazelcast/{name}");
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Hazelcast needs two. Beyond this the oldest is closed, such as one to a crashed host. */
@@ -38,7 +43,7 @@ final class GridTunnel implements AutoCloseable {
     private static final int CONNECTED = 1;
 
     private final GridNode node;
-    private final String path;
+    private final String gridName;
     private final ThreadFactory threads = new NamedThreads("understudy-grid-tunnel");
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(threads);
@@ -51,12 +56,12 @@ final class GridTunnel implements AutoCloseable {
      */
     GridTunnel(GridNode node, String gridName) {
         this.node = node;
-        this.path = "/hazelcast/" + gridName;
+        this.gridName = gridName;
     }
 
     void start() {
-        node.server().handle(path, request -> enabled);
-        node.server().handleChannel(path, this::receive);
+        node.server().handle(RUNNING.named(gridName), request -> enabled);
+        node.server().handleChannel(TUNNEL.named(gridName), this::receive);
         timer.scheduleWithFixedDelay(this::refresh, 1, 1, TimeUnit.SECONDS);
     }
 
@@ -83,7 +88,7 @@ final class GridTunnel implements AutoCloseable {
         ServerSocket listener = listeners.get(peer);
         if (online && listener == null) {
             node.client()
-                    .call(peer, path, null, Boolean.class, TIMEOUT)
+                    .call(peer, RUNNING.named(gridName), null, TIMEOUT)
                     .thenAcceptAsync(
                             running -> {
                                 if (running) {
@@ -133,7 +138,7 @@ final class GridTunnel implements AutoCloseable {
     private void forward(Socket local, NodeName peer, ServerSocket listener) throws IOException {
         PeerChannel remote;
         try {
-            remote = node.client().channel(peer, path);
+            remote = node.client().channel(peer, TUNNEL.named(gridName));
         } catch (PeerException e) {
             listener.close();
             local.close();

@@ -2,6 +2,7 @@ package io.understudy.ejb.services;
 
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.cluster.peer.ClusterCipher;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.peer.PeerRefusal;
@@ -30,6 +31,18 @@ import java.util.concurrent.locks.LockSupport;
  * are also encrypted with the nodes' key, so a witness cannot send one.
  */
 final class ServicePeers {
+
+    // Each request is an encrypted Subject.
+    private static final PeerEndpoint<String, NodeStatus> STATUS =
+            PeerEndpoint.call("/built-in/status", String.class, NodeStatus.class);
+    private static final PeerEndpoint<String, HostFacts> HOST =
+            PeerEndpoint.call("/built-in/host", String.class, HostFacts.class);
+    private static final PeerEndpoint<String, Findings> CHECK =
+            PeerEndpoint.call("/built-in/check", String.class, Findings.class);
+    private static final PeerEndpoint<String, Boolean> PREPARE =
+            PeerEndpoint.call("/built-in/prepare", String.class, Boolean.class);
+    private static final PeerEndpoint<String, BuiltInCheck.Result> TEST =
+            PeerEndpoint.call("/built-in/test", String.class, BuiltInCheck.Result.class);
 
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
@@ -66,19 +79,18 @@ final class ServicePeers {
         R handle(Subject subject) throws IOException;
     }
 
-    private record Operation<R>(String path, Class<R> type, Handler<R> handler) {}
+    private record Operation<R>(PeerEndpoint<String, R> endpoint, Handler<R> handler) {}
 
     ServicePeers(NodeAccess node, ClusterCipher cipher, ServiceRepository repository) {
         this.node = node;
         this.cipher = cipher;
         this.supervisor = new ServiceSupervisor(node, repository, this::status);
         HostCheck host = new HostCheck(node.node(), node.data());
-        status = new Operation<>("/built-in/status", NodeStatus.class, s -> supervisor.status());
-        facts = new Operation<>("/built-in/host", HostFacts.class, s -> host.facts());
+        status = new Operation<>(STATUS, s -> supervisor.status());
+        facts = new Operation<>(HOST, s -> host.facts());
         check =
                 new Operation<>(
-                        "/built-in/check",
-                        Findings.class,
+                        CHECK,
                         s ->
                                 new Findings(
                                         host.problems(
@@ -86,8 +98,8 @@ final class ServicePeers {
                                                 s.service(),
                                                 planned(s),
                                                 supervisor.isPresent(s.type()))));
-        prepare = new Operation<>("/built-in/prepare", Boolean.class, this::prepareHere);
-        test = new Operation<>("/built-in/test", BuiltInCheck.Result.class, this::testHere);
+        prepare = new Operation<>(PREPARE, this::prepareHere);
+        test = new Operation<>(TEST, this::testHere);
     }
 
     ServiceSupervisor supervisor() {
@@ -96,13 +108,14 @@ final class ServicePeers {
 
     /** Answers the other nodes from now on. */
     void serve() {
-        for (Operation<?> operation : List.of(status, check, prepare, test, facts)) {
-            node.server()
-                    .handle(
-                            operation.path(),
-                            request ->
-                                    operation.handler().handle(decrypt(request.as(String.class))));
-        }
+        List.of(status, check, prepare, test, facts).forEach(this::serve);
+    }
+
+    private <R> void serve(Operation<R> operation) {
+        node.server()
+                .handle(
+                        operation.endpoint(),
+                        request -> operation.handler().handle(decrypt(request.body())));
     }
 
     private Subject decrypt(String request) throws IOException, PeerRefusal {
@@ -198,11 +211,11 @@ final class ServicePeers {
             String request =
                     cipher.encrypt(new String(PeerJson.write(subject), StandardCharsets.UTF_8));
             return node.client()
-                    .call(target, operation.path(), request, operation.type(), limit)
+                    .call(target, operation.endpoint(), request, limit)
                     .toCompletableFuture()
                     .get(limit.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw PeerException.isUnknownPath(e.getCause(), operation.path())
+            throw PeerException.isUnknown(e.getCause(), operation.endpoint())
                     ? new RefusedException(
                             ErrorCode.PEER_NOT_READY,
                             Phrase.of("services.node-old", target),

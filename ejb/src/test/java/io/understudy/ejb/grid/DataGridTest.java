@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.Secret;
 import java.io.IOException;
@@ -136,7 +137,7 @@ class DataGridTest {
 
     private void openChannel(String name, String secret) {
         try (PeerClient client = GridTestNode.client(name, secret)) {
-            client.channel(alpha.node.name(), "/hazelcast/campus").close();
+            client.channel(alpha.node.name(), PeerEndpoint.channel("/hazelcast/campus")).close();
         }
     }
 

@@ -5,6 +5,7 @@ import io.understudy.access.audit.model.AuditRecord;
 import io.understudy.access.audit.model.AuditSearch;
 import io.understudy.cluster.log.PendingAudit;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.text.Phrase;
@@ -32,7 +33,8 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
     public static final Duration FLUSH_INTERVAL = Duration.ofMinutes(1);
 
     private static final System.Logger LOG = System.getLogger(AuditTrail.class.getName());
-    private static final String PATH = "/audit";
+    private static final PeerEndpoint<AuditSearch, Found> SEARCH =
+            PeerEndpoint.call("/audit", AuditSearch.class, Found.class);
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     /** Further distinct refusals in a minute are merged, so that clients cannot fill the disk. */
@@ -77,7 +79,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
         this.client = client;
         this.nodes = nodes;
         this.events = events;
-        server.handle(PATH, request -> new Found(own(request.as(AuditSearch.class))));
+        server.handle(SEARCH, request -> new Found(own(request.body())));
     }
 
     @Override
@@ -175,7 +177,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
     @Override
     public Page search(AuditSearch wanted) {
         Map<NodeName, CompletionStage<Found>> asked = new LinkedHashMap<>();
-        nodes.get().forEach(n -> asked.put(n, client.call(n, PATH, wanted, Found.class, LIMIT)));
+        nodes.get().forEach(n -> asked.put(n, client.call(n, SEARCH, wanted, LIMIT)));
         List<AuditRecord> all = new ArrayList<>(own(wanted));
         List<String> silent = new ArrayList<>();
         asked.forEach(

@@ -1,6 +1,7 @@
 package io.understudy.access.https;
 
 import io.understudy.access.api.Certificates;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.address.IpAddress;
@@ -36,8 +37,10 @@ import java.util.function.Supplier;
 /** Lists, installs and renews the HTTPS certificates of all nodes, through the peer protocol. */
 final class HttpsCertificateService implements Certificates {
 
-    private static final String SHOW = "/https/show";
-    private static final String CHANGE = "/https/change";
+    private static final PeerEndpoint<Void, CertificateView> SHOW =
+            PeerEndpoint.call("/https/show", Void.class, CertificateView.class);
+    private static final PeerEndpoint<Change, Done> CHANGE =
+            PeerEndpoint.call("/https/change", Change.class, Done.class);
 
     /** Names that only local clients use. */
     private static final Set<String> OF_THE_HOST = Set.of("localhost", "127.0.0.1", "::1");
@@ -85,7 +88,7 @@ final class HttpsCertificateService implements Certificates {
                         CHANGE,
                         request -> {
                             try {
-                                here(request.as(Change.class));
+                                here(request.body());
                                 look.run();
                                 return new Done(true);
                             } catch (IOException e) {
@@ -134,7 +137,7 @@ final class HttpsCertificateService implements Certificates {
         List<CertificateView> all = new ArrayList<>(List.of(own()));
         Map<NodeName, CompletionStage<CertificateView>> asked = new LinkedHashMap<>();
         for (NodeName other : others()) {
-            asked.put(other, node.client().call(other, SHOW, null, CertificateView.class, LIMIT));
+            asked.put(other, node.client().call(other, SHOW, null, LIMIT));
         }
         asked.forEach(
                 (other, answer) -> {
@@ -159,15 +162,7 @@ final class HttpsCertificateService implements Certificates {
     boolean isAuthorityElsewhere() {
         List<CompletionStage<CertificateView>> asked =
                 node.client().others().stream()
-                        .map(
-                                other ->
-                                        node.client()
-                                                .call(
-                                                        other,
-                                                        SHOW,
-                                                        null,
-                                                        CertificateView.class,
-                                                        FIRST_LIMIT))
+                        .map(other -> node.client().call(other, SHOW, null, FIRST_LIMIT))
                         .toList();
         for (CompletionStage<CertificateView> answer : asked) {
             try {
@@ -270,7 +265,7 @@ final class HttpsCertificateService implements Certificates {
         }
         Map<NodeName, CompletionStage<Done>> asked = new LinkedHashMap<>();
         for (NodeName other : others()) {
-            asked.put(other, node.client().call(other, CHANGE, change, Done.class, LIMIT));
+            asked.put(other, node.client().call(other, CHANGE, change, LIMIT));
         }
         asked.forEach(
                 (other, answer) -> {

@@ -8,6 +8,7 @@ import io.understudy.alerts.rule.AlertState;
 import io.understudy.alerts.rule.InstanceAlerts;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.cluster.peer.ClusterCipher;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.node.NodeName;
@@ -44,7 +45,8 @@ import java.util.function.Function;
 public final class AlertRuntime implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(AlertRuntime.class.getName());
-    private static final String ANNOUNCEMENT_PATH = "/notices/word";
+    private static final PeerEndpoint<DispatcherAnnouncement, Boolean> ANNOUNCEMENT =
+            PeerEndpoint.call("/notices/word", DispatcherAnnouncement.class, Boolean.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofMillis(500);
@@ -147,10 +149,9 @@ public final class AlertRuntime implements AutoCloseable {
     public void start() {
         node.server()
                 .handle(
-                        ANNOUNCEMENT_PATH,
+                        ANNOUNCEMENT,
                         request -> {
-                            DispatcherAnnouncement announcement =
-                                    request.as(DispatcherAnnouncement.class);
+                            DispatcherAnnouncement announcement = request.body();
                             thread.execute(() -> heard(request.from(), announcement));
                             return announcement.book() != null || dispatcher.book().isPresent();
                         });
@@ -199,9 +200,8 @@ public final class AlertRuntime implements AutoCloseable {
         return node.client()
                 .call(
                         other,
-                        ANNOUNCEMENT_PATH,
+                        ANNOUNCEMENT,
                         new DispatcherAnnouncement(tells, known ? null : state),
-                        Boolean.class,
                         ANNOUNCEMENT_TIMEOUT)
                 .toCompletableFuture()
                 .handle((has, error) -> error == null && Boolean.TRUE.equals(has))

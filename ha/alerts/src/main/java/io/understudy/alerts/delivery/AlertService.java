@@ -8,6 +8,7 @@ import io.understudy.alerts.delivery.AlertSettingsRepository.Versioned;
 import io.understudy.alerts.rule.DeliveryState;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.node.NodeName;
@@ -37,7 +38,8 @@ import java.util.function.Supplier;
 /** Reads and changes the alert settings and sends test notifications. */
 final class AlertService implements Alerts {
 
-    private static final String TRIAL = "/notices/trial";
+    private static final PeerEndpoint<TestRequest, Trial> TRIAL =
+            PeerEndpoint.call("/notices/trial", TestRequest.class, Trial.class);
 
     /** Longer than the delivery timeout, so that the peer can report the cause. */
     private static final Duration TRIAL_LIMIT = NotificationSender.LIMIT.plusSeconds(2);
@@ -77,7 +79,7 @@ final class AlertService implements Alerts {
                 .handle(
                         TRIAL,
                         request -> {
-                            TestRequest test = request.as(TestRequest.class);
+                            TestRequest test = request.body();
                             AlertSettings settings = kept.present().settings();
                             return settings.destination(test.destination())
                                     .map(to -> fromHere(settings, to, test.by()))
@@ -192,7 +194,7 @@ final class AlertService implements Alerts {
     }
 
     private CompletionStage<Trial> ask(NodeName other, TestRequest test) {
-        return node.client().call(other, TRIAL, test, Trial.class, TRIAL_LIMIT);
+        return node.client().call(other, TRIAL, test, TRIAL_LIMIT);
     }
 
     private static Trial failed(String from, Phrase why) {

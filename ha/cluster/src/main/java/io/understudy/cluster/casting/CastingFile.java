@@ -2,6 +2,7 @@ package io.understudy.cluster.casting;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.understudy.cluster.membership.MembershipFile;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.casting.CastingRecord;
@@ -21,7 +22,8 @@ import java.util.Optional;
 public final class CastingFile implements AutoCloseable {
 
     /** The path on the guard's port at which the launcher gives the vote. */
-    public static final String GIVE_PATH = "/guard/casting";
+    public static final PeerEndpoint<Void, CastingRecord> GIVE =
+            PeerEndpoint.call("/guard/casting", Void.class, CastingRecord.class);
 
     private static final String DIRECTORY = "casting";
     private static final String NAME = "record.json";

@@ -3,6 +3,7 @@ package io.understudy.cluster.casting;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.register.Quorum;
 import io.understudy.cluster.trouble.Trouble;
@@ -38,7 +39,8 @@ import java.util.function.Predicate;
  */
 final class CastingLoop {
 
-    static final String STATUS_PATH = "/casting/status";
+    static final PeerEndpoint<CastingRecord, CastingStatus> STATUS =
+            PeerEndpoint.call("/casting/status", CastingRecord.class, CastingStatus.class);
 
     private static final System.Logger LOG = System.getLogger(CastingLoop.class.getName());
     private static final Duration POLL_INTERVAL = Duration.ofMillis(180);
@@ -175,7 +177,7 @@ final class CastingLoop {
         polling = true;
         nextPoll = requested.plus(POLL_INTERVAL);
         peering.client()
-                .call(peer, STATUS_PATH, member.record(), CastingStatus.class, POLL_TIMEOUT)
+                .call(peer, STATUS, member.record(), POLL_TIMEOUT)
                 .whenComplete(
                         (status, error) ->
                                 timer.run(() -> step(() -> received(status, requested))));
@@ -202,12 +204,7 @@ final class CastingLoop {
         askingLauncher = true;
         Moment requested = now();
         peering.client()
-                .callAt(
-                        peer,
-                        node.guardPort(),
-                        CastingFile.GIVE_PATH,
-                        CastingRecord.class,
-                        POLL_TIMEOUT)
+                .callAt(peer, node.guardPort(), CastingFile.GIVE, POLL_TIMEOUT)
                 .whenComplete(
                         (record, error) ->
                                 timer.run(() -> step(() -> launcherAnswered(record, requested))));

@@ -41,13 +41,13 @@ public final class CastingService implements AutoCloseable {
         String idle = "The casting vote is not running on this member.";
         peering.server()
                 .handle(
-                        CastingLoop.STATUS_PATH,
+                        CastingLoop.STATUS,
                         request ->
                                 loop.orElseThrow(() -> new PeerRefusal(idle))
-                                        .polled(request.as(CastingRecord.class)));
+                                        .polled(request.body()));
         peering.server()
                 .handleChannel(
-                        RegisterTransfer.PATH,
+                        RegisterTransfer.CHANNEL,
                         channel ->
                                 loop.orElseThrow(() -> new IOException(idle))
                                         .sendRegisters(channel));

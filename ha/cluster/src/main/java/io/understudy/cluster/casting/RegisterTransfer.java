@@ -4,6 +4,7 @@ import io.understudy.cluster.ledger.EntryText;
 import io.understudy.cluster.ledger.QuorumLedger;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.register.RegisterSnapshot;
 import io.understudy.cluster.votes.LeaseVotes;
@@ -33,7 +34,8 @@ record RegisterTransfer(
         LeaseVotes leases,
         List<SplitListener> listeners) {
 
-    static final String PATH = "/casting/registers";
+    static final PeerEndpoint<Void, PeerChannel> CHANNEL =
+            PeerEndpoint.channel("/casting/registers");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_BYTES = 32 * 1024 * 1024;
@@ -53,7 +55,7 @@ record RegisterTransfer(
     }
 
     private Message fetch(Predicate<CastingRecord> expected) throws IOException {
-        try (PeerChannel channel = peering.client().channel(peer, PATH)) {
+        try (PeerChannel channel = peering.client().channel(peer, CHANNEL)) {
             channel.limitSilence(TIMEOUT);
             DataInputStream in = new DataInputStream(channel.in());
             int length = in.readInt();

@@ -1,6 +1,7 @@
 package io.understudy.cluster.events;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
@@ -16,7 +17,8 @@ import java.util.concurrent.TimeoutException;
 record EventCatchUp(EventFiles files, PeerClient client) {
 
     private static final System.Logger LOG = System.getLogger(EventCatchUp.class.getName());
-    private static final String PATH = "/events/after";
+    private static final PeerEndpoint<After, Page> EVENTS_AFTER =
+            PeerEndpoint.call("/events/after", After.class, Page.class);
     private static final Duration LIMIT = Duration.ofSeconds(3);
     private static final int PAGE = 200;
     private static final int PAGE_BYTES = 512 * 1024;
@@ -39,9 +41,9 @@ record EventCatchUp(EventFiles files, PeerClient client) {
 
     void serve(PeerServer server) {
         server.handle(
-                PATH,
+                EVENTS_AFTER,
                 request -> {
-                    After after = request.as(After.class);
+                    After after = request.body();
                     List<EventView> found =
                             files.after(after.number(), Math.min(after.limit(), PAGE));
                     return new Page(files.first(), files.last(), bounded(found));
@@ -125,7 +127,7 @@ record EventCatchUp(EventFiles files, PeerClient client) {
 
     private Page ask(NodeName peer, long number) throws InterruptedException {
         try {
-            return client.call(peer, PATH, new After(number, PAGE), Page.class, LIMIT)
+            return client.call(peer, EVENTS_AFTER, new After(number, PAGE), LIMIT)
                     .toCompletableFuture()
                     .get(LIMIT.toMillis() + 500, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

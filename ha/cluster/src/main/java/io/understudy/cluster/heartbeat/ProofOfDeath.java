@@ -2,6 +2,7 @@ package io.understudy.cluster.heartbeat;
 
 import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.trouble.SystemError;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
@@ -44,6 +45,14 @@ import java.util.function.Predicate;
  * accused does not believe it.
  */
 public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCloseable {
+
+    /** Asks a node's guard whether everything there has stopped. */
+    public static final PeerEndpoint<Void, GuardAnswer> GUARD =
+            PeerEndpoint.call("/guard", Void.class, GuardAnswer.class);
+
+    /** Has a node's guard end a server process that hangs. */
+    public static final PeerEndpoint<Void, GuardAnswer> FENCE =
+            PeerEndpoint.call("/guard/fence", Void.class, GuardAnswer.class);
 
     private static final System.Logger LOG = System.getLogger(ProofOfDeath.class.getName());
     private static final int THREADS = 4;
@@ -191,7 +200,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
             losses.ended(peer);
             result.complete(Optional.of(before));
         } else {
-            client.callAt(peer, guardPort, "/guard", GuardAnswer.class, limit)
+            client.callAt(peer, guardPort, GUARD, limit)
                     .whenComplete(
                             (answer, error) -> {
                                 boolean its = answer != null && peer.value().equals(answer.node());
@@ -213,8 +222,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
      * these questions achieve within seconds. Only its guard can then tell it from a lost host.
      */
     private void askWhetherItHangs(NodeName peer) {
-        client.callAt(peer, guardPort, "/guard", GuardAnswer.class, limit)
-                .thenAccept(answer -> noteHang(peer, answer));
+        client.callAt(peer, guardPort, GUARD, limit).thenAccept(answer -> noteHang(peer, answer));
     }
 
     private void noteHang(NodeName peer, GuardAnswer answer) {
@@ -229,7 +237,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
     }
 
     private void fence(NodeName peer) {
-        client.callAt(peer, guardPort, "/guard/fence", GuardAnswer.class, limit)
+        client.callAt(peer, guardPort, FENCE, limit)
                 .whenComplete(
                         (answer, error) -> {
                             // The guard forgets the hang as soon as it starts another server.

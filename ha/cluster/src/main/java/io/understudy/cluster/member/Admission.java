@@ -2,6 +2,7 @@ package io.understudy.cluster.member;
 
 import io.understudy.cluster.heartbeat.Heartbeat;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
@@ -29,7 +30,8 @@ import java.util.function.Consumer;
  */
 public final class Admission {
 
-    private static final String PATH = PeerServer.ADMISSION_PATH;
+    private static final PeerEndpoint<Asked, Answer> INTRODUCE =
+            PeerEndpoint.call(PeerServer.ADMISSION_PATH, Asked.class, Answer.class);
     private static final Duration LIMIT = Duration.ofMillis(700);
 
     /** A predecessor that just ended is still heard for as long as its silence is not noticed. */
@@ -81,11 +83,11 @@ public final class Admission {
     /** Answers the members that ask; {@code told} hears of a name that was refused for good. */
     static void serve(PeerServer server, Heartbeat heartbeat, Consumer<NodeName> told) {
         server.handle(
-                PATH,
+                INTRODUCE,
                 request -> {
                     NodeName from = request.from();
                     boolean taken = heartbeat.facts(from).contact() == Contact.HEARD;
-                    if (taken && request.as(Asked.class).last()) {
+                    if (taken && request.body().last()) {
                         told.accept(from);
                     }
                     return new Answer(taken);
@@ -135,7 +137,7 @@ public final class Admission {
         try (PeerClient client = new PeerClient(node, secret, version)) {
             Enroller.Asked question = Enroller.question(node, disk);
             Map<NodeName, CompletableFuture<Enroller.Answer>> asked =
-                    asked(client, Enroller.PATH, question, Enroller.Answer.class);
+                    asked(client, Enroller.ENROL, question);
             List<NodeName> knowing = new ArrayList<>();
             asked.forEach(
                     (peer, answer) -> {
@@ -151,18 +153,17 @@ public final class Admission {
     }
 
     /** Asks all others at once. */
-    private static <A> Map<NodeName, CompletableFuture<A>> asked(
-            PeerClient client, String path, Object question, Class<A> answer) {
+    private static <Q, A> Map<NodeName, CompletableFuture<A>> asked(
+            PeerClient client, PeerEndpoint<Q, A> endpoint, Q question) {
         Map<NodeName, CompletableFuture<A>> asked = new LinkedHashMap<>();
         for (NodeName peer : client.others()) {
-            asked.put(peer, client.call(peer, path, question, answer, LIMIT).toCompletableFuture());
+            asked.put(peer, client.call(peer, endpoint, question, LIMIT).toCompletableFuture());
         }
         return asked;
     }
 
     private static Verdict ask(NodeConfiguration node, PeerClient client, boolean last) {
-        Map<NodeName, CompletableFuture<Answer>> asked =
-                asked(client, PATH, new Asked(last), Answer.class);
+        Map<NodeName, CompletableFuture<Answer>> asked = asked(client, INTRODUCE, new Asked(last));
         List<NodeName> takenBy = new ArrayList<>();
         Map<NodeName, String> refusals = new LinkedHashMap<>();
         List<NodeName> silent = new ArrayList<>();

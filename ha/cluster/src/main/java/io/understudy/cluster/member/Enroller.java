@@ -2,6 +2,7 @@ package io.understudy.cluster.member;
 
 import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.register.RegisterVoter;
 import io.understudy.cluster.register.Relearning;
@@ -27,7 +28,8 @@ import java.util.stream.Collectors;
  */
 final class Enroller implements AutoCloseable {
 
-    static final String PATH = PeerServer.ENROLMENT_PATH;
+    static final PeerEndpoint<Asked, Answer> ENROL =
+            PeerEndpoint.call(PeerServer.ENROLMENT_PATH, Asked.class, Answer.class);
 
     private static final System.Logger LOG = System.getLogger(Enroller.class.getName());
     private static final Duration EVERY = Duration.ofMillis(400);
@@ -108,9 +110,9 @@ final class Enroller implements AutoCloseable {
      */
     void serve(PeerServer server, Consumer<NodeName> told) {
         server.handle(
-                PATH,
+                ENROL,
                 request -> {
-                    Asked asked = request.as(Asked.class);
+                    Asked asked = request.body();
                     boolean noted = disk.note(request.from(), asked.id(), asked.replaces());
                     if (!noted) {
                         told.accept(request.from());
@@ -143,7 +145,7 @@ final class Enroller implements AutoCloseable {
     }
 
     private CompletableFuture<Void> ask(NodeName peer) {
-        return client.call(peer, PATH, question(node, disk), Answer.class, limit)
+        return client.call(peer, ENROL, question(node, disk), limit)
                 .handle(
                         (answer, error) -> {
                             loop.run(() -> heard(peer, answer, error));

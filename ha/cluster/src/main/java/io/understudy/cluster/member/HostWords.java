@@ -1,6 +1,7 @@
 package io.understudy.cluster.member;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.pairing.HostTraits;
@@ -15,7 +16,8 @@ import java.util.concurrent.CompletionStage;
 /** Members tell one another of their hosts when a person compares them. */
 public final class HostWords {
 
-    private static final String PATH = "/member/host";
+    private static final PeerEndpoint<Void, HostTraits> HOST =
+            PeerEndpoint.call("/member/host", Void.class, HostTraits.class);
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
     private HostWords() {}
@@ -30,13 +32,13 @@ public final class HostWords {
 
     /** Answers for this host from now on. */
     static void serve(PeerServer server, Path data, Clock clock) {
-        server.handle(PATH, request -> own(data, clock));
+        server.handle(HOST, request -> own(data, clock));
     }
 
     /** Asks a member; fails if it does not answer within a second. */
     public static CompletionStage<Word> ask(PeerClient client, NodeName member, Clock clock) {
         long asked = clock.millis();
-        return client.call(member, PATH, null, HostTraits.class, LIMIT)
+        return client.call(member, HOST, null, LIMIT)
                 .thenApply(
                         traits ->
                                 new Word(

@@ -2,6 +2,7 @@ package io.understudy.cluster.membership;
 
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.Loop;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -26,8 +27,10 @@ import java.util.Set;
  */
 public final class MembershipService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(MembershipService.class.getName());
-    private static final String STATUS_PATH = "/membership/status";
-    private static final String WITNESS_PATH = "/membership/witness";
+    private static final PeerEndpoint<MembershipStatus, MembershipStatus> STATUS =
+            PeerEndpoint.call("/membership/status", MembershipStatus.class, MembershipStatus.class);
+    private static final PeerEndpoint<Void, WitnessDisk> WITNESS =
+            PeerEndpoint.call("/membership/witness", Void.class, WitnessDisk.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(3);
 
@@ -68,9 +71,9 @@ public final class MembershipService implements AutoCloseable {
         peering = quorums.peering();
         peering.server()
                 .handle(
-                        STATUS_PATH,
+                        STATUS,
                         request -> {
-                            MembershipStatus status = request.as(MembershipStatus.class);
+                            MembershipStatus status = request.body();
                             requireFromPeer(request.from(), status.record());
                             received(status);
                             return ours.orElse(null);
@@ -79,7 +82,7 @@ public final class MembershipService implements AutoCloseable {
 
     /** Lets a witness answer the nodes that invite it. */
     public static void serveAsWitness(Peering peering) {
-        peering.server().handle(WITNESS_PATH, request -> new WitnessDisk(peering.hasVoted()));
+        peering.server().handle(WITNESS, request -> new WitnessDisk(peering.hasVoted()));
     }
 
     /**
@@ -284,22 +287,12 @@ public final class MembershipService implements AutoCloseable {
     private void send(MembershipStatus status) {
         MembershipRecord record = status.record();
         peering.client()
-                .call(
-                        record.peerOf(nodeFile.name()),
-                        STATUS_PATH,
-                        status,
-                        MembershipStatus.class,
-                        Peering.CALL_LIMIT)
+                .call(record.peerOf(nodeFile.name()), STATUS, status, Peering.CALL_LIMIT)
                 .thenAccept(answer -> Optional.ofNullable(answer).ifPresent(this::received));
         if (record.phase() == MembershipPhase.INVITED
                 || (record.phase() == MembershipPhase.WITNESS && witnessProblem.isPresent())) {
             peering.client()
-                    .call(
-                            record.witness().name(),
-                            WITNESS_PATH,
-                            null,
-                            WitnessDisk.class,
-                            Peering.CALL_LIMIT)
+                    .call(record.witness().name(), WITNESS, null, Peering.CALL_LIMIT)
                     .whenComplete((disk, error) -> loop.run(() -> witnessAnswered(record, disk)));
         }
     }

@@ -1,7 +1,7 @@
 package io.understudy.cluster.membership;
 
 import io.understudy.cluster.member.Peering;
-import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -25,8 +25,10 @@ import java.util.function.Function;
  * be repeated, and return why they refuse.
  */
 public final class WitnessChanges {
-    private static final String CHECK_PATH = "/membership/check";
-    private static final String BEGIN_PATH = "/membership/begin";
+    private static final PeerEndpoint<MembershipRecord, Reply> CHECK =
+            PeerEndpoint.call("/membership/check", MembershipRecord.class, Reply.class);
+    private static final PeerEndpoint<MembershipRecord, Reply> BEGIN =
+            PeerEndpoint.call("/membership/begin", MembershipRecord.class, Reply.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
     private final NodeConfiguration nodeFile;
@@ -44,16 +46,18 @@ public final class WitnessChanges {
         this.service = service;
         this.quorums = quorums;
         peering = quorums.peering();
-        serve(CHECK_PATH, next -> check(next, false));
-        serve(BEGIN_PATH, this::begin);
+        serve(CHECK, next -> check(next, false));
+        serve(BEGIN, this::begin);
     }
 
-    private void serve(String path, Function<MembershipRecord, Optional<Phrase>> action) {
+    private void serve(
+            PeerEndpoint<MembershipRecord, Reply> endpoint,
+            Function<MembershipRecord, Optional<Phrase>> action) {
         peering.server()
                 .handle(
-                        path,
+                        endpoint,
                         request -> {
-                            MembershipRecord next = request.as(MembershipRecord.class);
+                            MembershipRecord next = request.body();
                             service.requireFromPeer(request.from(), next);
                             return new Reply(action.apply(next).orElse(null));
                         });
@@ -151,8 +155,8 @@ public final class WitnessChanges {
     private Optional<Phrase> propose(MembershipRecord next) {
         boolean coordinator = next.coordinator().equals(nodeFile.name());
         return check(next, true)
-                .or(() -> askPeer(CHECK_PATH, next))
-                .or(() -> coordinator ? begin(next) : askPeer(BEGIN_PATH, next))
+                .or(() -> askPeer(CHECK, next))
+                .or(() -> coordinator ? begin(next) : askPeer(BEGIN, next))
                 .or(() -> awaitStep(next));
     }
 
@@ -201,13 +205,12 @@ public final class WitnessChanges {
         return service.begin(next) ? Optional.empty() : busy();
     }
 
-    private Optional<Phrase> askPeer(String path, MembershipRecord next) {
+    private Optional<Phrase> askPeer(
+            PeerEndpoint<MembershipRecord, Reply> endpoint, MembershipRecord next) {
         NodeName peer = next.peerOf(nodeFile.name());
         return Optional.ofNullable(
-                PeerClient.answered(
-                                peer,
-                                peering.client().call(peer, path, next, Reply.class, TIMEOUT),
-                                TIMEOUT)
+                peering.client()
+                        .tryAsk(peer, endpoint, next, TIMEOUT)
                         .orElse(new Reply(Phrase.of("witness.needs-peer", peer)))
                         .refusal());
     }

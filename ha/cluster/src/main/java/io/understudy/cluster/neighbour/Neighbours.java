@@ -1,6 +1,7 @@
 package io.understudy.cluster.neighbour;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.address.Confirmation.Seen;
@@ -32,7 +33,8 @@ public final class Neighbours {
     public static final Duration LIMIT = Duration.ofMillis(900);
 
     private static final System.Logger LOG = System.getLogger(Neighbours.class.getName());
-    private static final String PATH = "/neighbour";
+    private static final PeerEndpoint<Question, Answer> LOOKUP =
+            PeerEndpoint.call("/neighbour", Question.class, Answer.class);
     private static final Semaphore LOOKING = new Semaphore(4);
     private static final int DISCARD = 9;
     private static final int LOOK_MILLIS = 20;
@@ -48,12 +50,12 @@ public final class Neighbours {
 
     /** Answers the other members from now on. */
     public static void serve(PeerServer server) {
-        server.handle(PATH, request -> answer(request.as(Question.class)));
+        server.handle(LOOKUP, request -> answer(request.body()));
     }
 
     /** Asks a member; never exceptional: one that does not answer cannot say. */
     public static CompletionStage<Seen> ask(PeerClient client, NodeName member, IpAddress address) {
-        return client.call(member, PATH, new Question(address.toString()), Answer.class, LIMIT)
+        return client.call(member, LOOKUP, new Question(address.toString()), LIMIT)
                 .handle(
                         (answer, error) ->
                                 error != null || answer == null

@@ -7,6 +7,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.PeerFacts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +26,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Calls the other members. Nothing here blocks the caller; stages complete within the call's limit,
- * exceptionally with {@link PeerException}, on this client's threads: what is chained to them must
- * not block.
+ * Calls the other members. Methods that return a stage do not block; stages complete within the
+ * call's limit, exceptionally with {@link PeerException}, on this client's threads: what is chained
+ * to them must not block.
  */
 public final class PeerClient implements AutoCloseable {
 
@@ -124,36 +125,70 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Calls a peer's handler.
+     * Sends a call.
      *
-     * @param body written as JSON; null for an empty body
-     * @param reply what the answer's JSON is read as; an empty answer gives null
      * @param limit for everything together, connecting included
      */
-    public <T, R> CompletionStage<R> call(
-            NodeName peer, String path, T body, Class<R> reply, Duration limit) {
-        return ask(peer, routes.calls(peer), peerPort, path, body, reply, limit);
+    public <Q, R> CompletionStage<R> call(
+            NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {
+        return send(peer, routes.calls(peer), peerPort, endpoint, body, limit);
     }
 
     /**
-     * Calls with an empty body at another port of the peer's address, as the guard's.
+     * Sends a call or a node call, and waits for the response.
      *
-     * @param reply what the answer's JSON is read as; an empty answer gives null
-     * @param limit for everything together, connecting included
+     * @param limit for a call as a whole; for a node call, for each wait
+     * @throws IOException with the {@link PeerException} as its cause, if there is one
      */
-    public <R> CompletionStage<R> callAt(
-            NodeName peer, int port, String path, Class<R> reply, Duration limit) {
-        return ask(peer, routes.main(peer), port, path, null, reply, limit);
+    public <Q, R> R ask(NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit)
+            throws IOException {
+        if (endpoint.kind() == PeerEndpoint.Kind.CALL) {
+            return await(call(peer, endpoint, body, limit));
+        }
+        try (InputStream in = await(stream(peer, endpoint.path(), body, limit))) {
+            return PeerJson.read(in.readAllBytes(), endpoint.response());
+        }
     }
 
-    private <R> CompletionStage<R> ask(
+    /**
+     * As {@link #ask}, but empty if the peer is down, cut off, refuses, or is of an older release.
+     */
+    public <Q, R> Optional<R> tryAsk(
+            NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {
+        try {
+            return Optional.ofNullable(ask(peer, endpoint, body, limit));
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "no answer of " + peer, e);
+            return Optional.empty();
+        }
+    }
+
+    /** Needs no timeout: this client completes every stage within its limit, or when it closes. */
+    private static <T> T await(CompletionStage<T> stage) throws IOException {
+        try {
+            return stage.toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause().getMessage(), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the node is stopping");
+        }
+    }
+
+    /** Sends a call to another port of the peer's address, such as the guard's. */
+    public <R> CompletionStage<R> callAt(
+            NodeName peer, int port, PeerEndpoint<Void, R> endpoint, Duration limit) {
+        return send(peer, routes.main(peer), port, endpoint, null, limit);
+    }
+
+    private <R> CompletionStage<R> send(
             NodeName peer,
             List<String> hosts,
             int port,
-            String path,
+            PeerEndpoint<?, R> endpoint,
             Object body,
-            Class<R> reply,
             Duration limit) {
+        String path = endpoint.path();
         byte[] bytes = PeerJson.write(body);
         if (bytes.length > PeerServer.MAXIMUM_BODY) {
             String why = "%s was not asked %s: %d bytes are more than a call may have (%d).";
@@ -170,7 +205,7 @@ public final class PeerClient implements AutoCloseable {
                 host ->
                         lines.to(peer, host, port)
                                 .thenCompose(line -> line.ask(path, bytes, result)));
-        return result.thenApply(answer -> parse(peer, path, answer, reply));
+        return result.thenApply(answer -> parse(peer, path, answer, endpoint.response()));
     }
 
     /**
@@ -193,15 +228,20 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Opens a peer's stream.
+     * Opens a peer's stream; blocks until it begins.
      *
-     * @param body written as JSON; null for an empty body
      * @param limit for the stream to open, and later for each wait for more of it
      * @return a stream of which a cut, a stall or an error at the other side is an {@link
      *     IOException}, never an early end; to be closed by the caller
      */
-    public <T> CompletionStage<InputStream> open(
-            NodeName peer, String path, T body, Duration limit) {
+    public <Q> InputStream open(
+            NodeName peer, PeerEndpoint<Q, InputStream> endpoint, Q body, Duration limit)
+            throws IOException {
+        return await(stream(peer, endpoint.path(), body, limit));
+    }
+
+    private CompletionStage<InputStream> stream(
+            NodeName peer, String path, Object body, Duration limit) {
         byte[] bytes = PeerJson.write(body);
         CompletableFuture<InputStream> result = wanted(peer, path, limit);
         byHosts(
@@ -218,20 +258,10 @@ public final class PeerClient implements AutoCloseable {
      * @return to be closed by the caller
      * @throws PeerException if there is none
      */
-    public PeerChannel channel(NodeName peer, String path) {
-        return channel(peer, path, routes.streams(peer), true);
-    }
-
-    /**
-     * As {@link #channel}, but also to a witness, for what {@link PeerServer#handleMemberChannel}
-     * hands over; and never by the direct link: a node that clients do not reach must keep no
-     * lease.
-     */
-    public PeerChannel channelByMain(NodeName peer, String path) {
-        return channel(peer, path, routes.main(peer), false);
-    }
-
-    private PeerChannel channel(NodeName peer, String path, List<String> hosts, boolean data) {
+    public PeerChannel channel(NodeName peer, PeerEndpoint<Void, PeerChannel> endpoint) {
+        boolean data = endpoint.kind() == PeerEndpoint.Kind.CHANNEL;
+        // Votes avoid the direct link: a node that clients do not reach must keep no lease.
+        List<String> hosts = data ? routes.streams(peer) : routes.main(peer);
         PeerException last =
                 new PeerException(
                         Kind.FAILED, peer + " is not in cluster.members of " + self + ".");
@@ -241,7 +271,7 @@ public final class PeerClient implements AutoCloseable {
                 if (data) {
                     requireNode(peer, connection);
                 }
-                begin(peer, connection, Frame.Kind.CHANNEL, new Call(path, new byte[0]));
+                begin(peer, connection, Frame.Kind.CHANNEL, new Call(endpoint.path(), new byte[0]));
                 return new PeerChannel(peer, connection);
             } catch (PeerException e) {
                 last = e;

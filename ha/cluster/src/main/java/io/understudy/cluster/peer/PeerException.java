@@ -26,11 +26,11 @@ public final class PeerException extends RuntimeException {
     }
 
     /** Returns whether a call failed because the peer has no handler for its path. */
-    public static boolean isUnknownPath(Throwable error, String path) {
+    public static boolean isUnknown(Throwable error, PeerEndpoint<?, ?> endpoint) {
         // The text is the only sign that released versions give.
         return unwrapped(error) instanceof PeerException failure
                 && failure.kind == Kind.FAILED
-                && failure.getMessage().endsWith(" does not know " + path + ".");
+                && failure.getMessage().endsWith(" does not know " + endpoint.path() + ".");
     }
 
     /** Kinds of failure. */

@@ -2,7 +2,7 @@ package io.understudy.cluster.peer;
 
 /** What a member does when a peer calls a path. Runs on a thread of the {@link PeerServer}. */
 @FunctionalInterface
-public interface PeerHandler {
+public interface PeerHandler<Q, R> {
 
     /**
      * Answers one call. Callers repeat calls whose answer was lost, so handling must be idempotent.
@@ -12,5 +12,5 @@ public interface PeerHandler {
      * @throws PeerRefusal to refuse with a reason
      * @throws Exception anything else is logged here and told to the caller as a failure
      */
-    Object handle(PeerRequest request) throws Exception;
+    R handle(PeerRequest<Q> request) throws Exception;
 }

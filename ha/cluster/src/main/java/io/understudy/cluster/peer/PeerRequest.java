@@ -3,31 +3,19 @@ package io.understudy.cluster.peer;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
 
-/** An authenticated call of a peer. */
-public final class PeerRequest {
+/**
+ * An authenticated request of a peer.
+ *
+ * @param from the sender, proven by the cluster's secret
+ */
+public record PeerRequest<Q>(NodeName from, Q body) {
 
-    private final NodeName from;
-    private final byte[] body;
-
-    PeerRequest(NodeName from, byte[] body) {
-        this.from = from;
-        this.body = body;
-    }
-
-    /** Returns who asks; proven by the cluster's secret. */
-    public NodeName from() {
-        return from;
-    }
-
-    /**
-     * Reads the body.
-     *
-     * @param type a record or class that Jackson can read
-     * @throws PeerRefusal if the body is not of that form
-     */
-    public <T> T as(Class<T> type) throws PeerRefusal {
+    /** Parses a request, and refuses a body that is not of the endpoint's type. */
+    static <Q> PeerRequest<Q> read(PeerEndpoint<Q, ?> endpoint, NodeName from, byte[] json)
+            throws PeerRefusal {
+        Class<Q> type = endpoint.request();
         try {
-            return PeerJson.read(body, type);
+            return new PeerRequest<>(from, type == Void.class ? null : PeerJson.read(json, type));
         } catch (IOException e) {
             throw new PeerRefusal(
                     "The call's body is not a "

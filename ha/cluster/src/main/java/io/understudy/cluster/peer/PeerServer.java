@@ -6,6 +6,7 @@ import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
@@ -55,8 +56,8 @@ public final class PeerServer implements AutoCloseable {
     private final NodeConfiguration node;
     private final Gate gate;
     private final PeerCounters counters = new PeerCounters();
-    private final Map<String, PeerHandler> handlers = new ConcurrentHashMap<>();
-    private final Map<String, PeerStreamHandler> streams = new ConcurrentHashMap<>();
+    private final Map<String, PeerHandler<byte[], ?>> handlers = new ConcurrentHashMap<>();
+    private final Map<String, PeerStreamHandler<byte[]>> streams = new ConcurrentHashMap<>();
     private final Map<String, PeerChannelHandler> channels = new ConcurrentHashMap<>();
     private final Set<String> forAllMembers = ConcurrentHashMap.newKeySet();
     private final Semaphore streamPermits = new Semaphore(STREAMS);
@@ -126,41 +127,40 @@ public final class PeerServer implements AutoCloseable {
     }
 
     /**
-     * Answers calls to {@code path}; to be told before or after {@link #start}.
+     * Answers an endpoint's calls, before or after {@link #start}.
      *
-     * @param path begins with a slash
-     * @throws IllegalStateException if the path has a handler already
+     * @throws IllegalStateException if the endpoint has a handler already
      */
-    public void handle(String path, PeerHandler handler) {
-        add(handlers, path, handler);
+    public <Q, R> void handle(PeerEndpoint<Q, R> endpoint, PeerHandler<Q, R> handler) {
+        PeerHandler<byte[], R> parsing =
+                json -> handler.handle(PeerRequest.read(endpoint, json.from(), json.body()));
+        if (endpoint.kind() == PeerEndpoint.Kind.NODE_CALL) {
+            add(
+                    streams,
+                    endpoint.path(),
+                    (json, out) -> out.write(PeerJson.write(parsing.handle(json))));
+        } else {
+            add(handlers, endpoint.path(), parsing);
+        }
     }
 
-    /**
-     * Answers calls to {@code path} with streams, for nodes only. At most six run at a time; more
-     * are refused.
-     *
-     * @throws IllegalStateException if the path has a handler already
-     */
-    public void handleStream(String path, PeerStreamHandler handler) {
-        add(streams, path, handler);
+    /** Answers with streams. At most six streams and node calls run at a time; more are refused. */
+    public <Q> void handleStream(
+            PeerEndpoint<Q, InputStream> endpoint, PeerStreamHandler<Q> handler) {
+        add(
+                streams,
+                endpoint.path(),
+                (json, out) ->
+                        handler.handle(PeerRequest.read(endpoint, json.from(), json.body()), out));
     }
 
-    /**
-     * Hands over the channels that nodes open to {@code path}.
-     *
-     * @throws IllegalStateException if the path has such a handler already
-     */
-    public void handleChannel(String path, PeerChannelHandler handler) {
-        add(channels, path, handler);
-    }
-
-    /**
-     * As {@link #handleChannel}, for what carries no data: a witness, which lacks the secret of the
-     * nodes, may open these channels too.
-     */
-    public void handleMemberChannel(String path, PeerChannelHandler handler) {
-        forAllMembers.add(path);
-        handleChannel(path, handler);
+    /** Hands over the channels that peers open. */
+    public void handleChannel(
+            PeerEndpoint<Void, PeerChannel> endpoint, PeerChannelHandler handler) {
+        if (endpoint.kind() == PeerEndpoint.Kind.MEMBER_CHANNEL) {
+            forAllMembers.add(endpoint.path());
+        }
+        add(channels, endpoint.path(), handler);
     }
 
     private static <T> void add(Map<String, T> all, String path, T handler) {
@@ -305,13 +305,13 @@ public final class PeerServer implements AutoCloseable {
         if (refusal.isPresent()) {
             return Frame.of(Frame.Kind.REFUSAL, number, refusal.get());
         }
-        PeerHandler handler = handlers.get(call.path());
+        PeerHandler<byte[], ?> handler = handlers.get(call.path());
         if (handler == null) {
             return Frame.of(Frame.Kind.FAILURE, number, unknown(call.path()));
         }
         try {
             byte[] body =
-                    PeerJson.write(handler.handle(new PeerRequest(guest.name(), call.body())));
+                    PeerJson.write(handler.handle(new PeerRequest<>(guest.name(), call.body())));
             if (body.length > MAXIMUM_BODY) {
                 throw new IllegalStateException("the answer has " + body.length + " bytes");
             }
@@ -365,7 +365,7 @@ public final class PeerServer implements AutoCloseable {
 
     private void stream(Socket plain, Guest guest, Call call, AnswerWriter answers)
             throws IOException {
-        Optional<PeerStreamHandler> handler = handler(streams, guest, call.path(), answers);
+        Optional<PeerStreamHandler<byte[]>> handler = handler(streams, guest, call.path(), answers);
         if (handler.isEmpty()) {
             return;
         }
@@ -382,13 +382,13 @@ public final class PeerServer implements AutoCloseable {
         }
     }
 
-    private void stream(Socket plain, Guest guest, Call call, PeerStreamHandler handler)
+    private void stream(Socket plain, Guest guest, Call call, PeerStreamHandler<byte[]> handler)
             throws IOException {
         // Closing it is what ends a write that the reader never takes.
         try (StallWatch watch = new StallWatch(scheduler, STREAM_STALL, () -> Doors.close(plain))) {
             FramedOutput out = new FramedOutput(guest.connection().out(), watch);
             try {
-                handler.handle(new PeerRequest(guest.name(), call.body()), out);
+                handler.handle(new PeerRequest<>(guest.name(), call.body()), out);
                 out.end();
                 counters.answered.increment();
             } catch (Exception e) {

@@ -4,7 +4,7 @@ import java.io.OutputStream;
 
 /** Answers a call with a body of any size. Runs on a thread of the {@link PeerServer}. */
 @FunctionalInterface
-public interface PeerStreamHandler {
+public interface PeerStreamHandler<Q> {
 
     /**
      * Writes the reply. Returning ends the stream well; throwing ends it as an error that the
@@ -15,5 +15,5 @@ public interface PeerStreamHandler {
      *     nothing for a minute ends it with an IOException
      * @throws Exception told to the reader
      */
-    void handle(PeerRequest request, OutputStream out) throws Exception;
+    void handle(PeerRequest<Q> request, OutputStream out) throws Exception;
 }

@@ -54,7 +54,7 @@ public final class QuorumRegister implements AutoCloseable {
         this.client = client;
         this.local = local;
         this.limit = limit;
-        String name = "understudy" + local.path(self.value()).replace('/', '-');
+        String name = "understudy-" + local.space() + "-" + self.value();
         // Apart, so that a disk that hangs cannot keep back what the other voters answered.
         this.votes = NamedThreads.staying(name + "-votes", VOTING, WAITING);
         this.threads = NamedThreads.staying(name, COMPLETING, WAITING);
@@ -217,8 +217,7 @@ public final class QuorumRegister implements AutoCloseable {
             RegisterCall call,
             Function<RegisterCall, RegisterCall.Answer> here) {
         if (!voter.equals(self)) {
-            return lines.computeIfAbsent(
-                            voter, v -> new VoterLine(v, local.path(""), client, limit))
+            return lines.computeIfAbsent(voter, v -> new VoterLine(v, local.space(), client, limit))
                     .call(operation, call);
         }
         try {
@@ -233,7 +232,8 @@ public final class QuorumRegister implements AutoCloseable {
             RegisterCall call,
             Function<RegisterCall, RegisterCall.Answer> here,
             Predicate<Answers> enough) {
-        String question = local.path(operation) + " of " + call.key();
+        String question =
+                RegisterProtocol.vote(operation).named(local.space()).path() + " of " + call.key();
         Quorum quorum = quorum();
         if (quorum.voters().isEmpty()) {
             return CompletableFuture.failedFuture(

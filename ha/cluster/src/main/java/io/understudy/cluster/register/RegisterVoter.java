@@ -1,6 +1,7 @@
 package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.NamedThreads;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerRequest;
 import io.understudy.cluster.peer.PeerServer;
@@ -87,17 +88,21 @@ public final class RegisterVoter implements AutoCloseable {
 
     /** Answers the peers' calls at {@code /SPACE/promise}, {@code /write}, {@code /read}, keys. */
     public void serve(PeerServer server) {
-        server.handle(path("promise"), request -> vote(own(request), this::promise));
-        server.handle(path("write"), request -> vote(request.as(RegisterCall.class), this::write));
-        server.handle(path("read"), request -> vote(request.as(RegisterCall.class), this::read));
-        server.handle(path("batch"), request -> votes(request));
-        server.handle(path("keys"), request -> new Relearning.Keys(RegisterFile.keys(directory)));
+        server.handle(
+                endpoint(RegisterProtocol.PROMISE), request -> vote(own(request), this::promise));
+        server.handle(
+                endpoint(RegisterProtocol.WRITE), request -> vote(request.body(), this::write));
+        server.handle(endpoint(RegisterProtocol.READ), request -> vote(request.body(), this::read));
+        server.handle(endpoint(RegisterProtocol.BATCH), request -> votes(request));
+        server.handle(
+                endpoint(RegisterProtocol.KEYS),
+                request -> new Relearning.Keys(RegisterFile.keys(directory)));
     }
 
     /** The disk takes several writes at a time; the answer waits for the last one. */
-    private RegisterBatch.Answers votes(PeerRequest request) throws PeerRefusal {
+    private RegisterBatch.Answers votes(PeerRequest<RegisterBatch> request) {
         List<CompletableFuture<List<RegisterBatch.Answered>>> answers = new ArrayList<>();
-        for (List<RegisterBatch.Item> part : request.as(RegisterBatch.class).parts()) {
+        for (List<RegisterBatch.Item> part : request.body().parts()) {
             answers.add(CompletableFuture.supplyAsync(() -> several(request, part), disk));
         }
         return new RegisterBatch.Answers(
@@ -105,7 +110,7 @@ public final class RegisterVoter implements AutoCloseable {
     }
 
     private List<RegisterBatch.Answered> several(
-            PeerRequest request, List<RegisterBatch.Item> items) {
+            PeerRequest<?> request, List<RegisterBatch.Item> items) {
         return items.stream().map(item -> one(request.from(), item)).toList();
     }
 
@@ -147,12 +152,12 @@ public final class RegisterVoter implements AutoCloseable {
         this.note = number;
     }
 
-    String path(String operation) {
-        return "/" + space + "/" + operation;
+    <Q, R> PeerEndpoint<Q, R> endpoint(PeerEndpoint<Q, R> declared) {
+        return declared.named(space);
     }
 
-    private static RegisterCall own(PeerRequest request) throws PeerRefusal {
-        RegisterCall call = request.as(RegisterCall.class);
+    private static RegisterCall own(PeerRequest<RegisterCall> request) throws PeerRefusal {
+        RegisterCall call = request.body();
         if (!Proposer.isOf(request.from(), call.proposer())) {
             throw new PeerRefusal(NOT_OWN);
         }

@@ -46,7 +46,7 @@ public final class Relearning {
         for (RegisterVoter voter : voters) {
             for (NodeName peer : from) {
                 all.add(
-                        client.call(peer, voter.path("keys"), null, Keys.class, limit)
+                        client.call(peer, voter.endpoint(RegisterProtocol.KEYS), null, limit)
                                 .exceptionallyCompose(error -> noKeysIfUnknown(voter, error))
                                 .thenCompose(keys -> registers(voter, peer, keys.keys()))
                                 .toCompletableFuture());
@@ -57,7 +57,7 @@ public final class Relearning {
 
     /** A voter of an earlier release has promised nothing about a document that it lacks. */
     private static CompletionStage<Keys> noKeysIfUnknown(RegisterVoter voter, Throwable error) {
-        return PeerException.isUnknownPath(error, voter.path("keys"))
+        return PeerException.isUnknown(error, voter.endpoint(RegisterProtocol.KEYS))
                 ? CompletableFuture.completedFuture(new Keys(List.of()))
                 : CompletableFuture.failedFuture(error);
     }
@@ -68,7 +68,7 @@ public final class Relearning {
         for (String key : keys) {
             RegisterCall call = new RegisterCall(key, -1, -1, null, null);
             all.add(
-                    client.call(peer, voter.path("read"), call, RegisterCall.Answer.class, limit)
+                    client.call(peer, voter.endpoint(RegisterProtocol.READ), call, limit)
                             .thenApply(
                                     answer -> {
                                         voter.adopt(key, answer.state());

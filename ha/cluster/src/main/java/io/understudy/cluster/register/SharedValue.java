@@ -2,6 +2,7 @@ package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.register.RegisterState.Stored;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -28,6 +29,8 @@ import java.util.function.Consumer;
  */
 public final class SharedValue implements AutoCloseable {
 
+    private static final PeerEndpoint<Chosen, Void> CHOSEN =
+            PeerEndpoint.call("/{name}/chosen", Chosen.class, Void.class);
     private static final System.Logger LOG = System.getLogger(SharedValue.class.getName());
     private static final int OPEN_LOOKS = 2;
     private static final int CALM = 5;
@@ -117,9 +120,8 @@ public final class SharedValue implements AutoCloseable {
      */
     public void start(PeerServer server, Duration every) {
         server.handle(
-                "/" + space + "/chosen",
+                CHOSEN.named(space),
                 request -> {
-                    request.as(Chosen.class);
                     lookSoon();
                     return null;
                 });
@@ -164,7 +166,7 @@ public final class SharedValue implements AutoCloseable {
 
     /** Who is not reached looks by itself before long, or as soon as it is heard again. */
     private void announce(NodeName peer, Chosen chosen, int tellings) {
-        client.call(peer, "/" + space + "/chosen", chosen, Void.class, register.limit())
+        client.call(peer, CHOSEN.named(space), chosen, register.limit())
                 .exceptionally(
                         error -> {
                             LOG.log(System.Logger.Level.TRACE, "announcing to " + peer, error);

@@ -33,7 +33,7 @@ final class VoterLine {
     private static final int WAITING = 2_048;
 
     private final NodeName voter;
-    private final String path;
+    private final String space;
     private final PeerClient client;
     private final Duration limit;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
@@ -45,12 +45,12 @@ final class VoterLine {
             RegisterBatch.Item item, long since, CompletableFuture<RegisterCall.Answer> answer) {}
 
     /**
-     * @param path of the voter's space, as {@code /ledger/}
+     * @param space the group of registers, such as {@code ledger}
      * @param limit for each message; a call that waited for longer is given up
      */
-    VoterLine(NodeName voter, String path, PeerClient client, Duration limit) {
+    VoterLine(NodeName voter, String space, PeerClient client, Duration limit) {
         this.voter = voter;
-        this.path = path;
+        this.space = space;
         this.client = client;
         this.limit = limit;
     }
@@ -110,9 +110,8 @@ final class VoterLine {
     private void alone(Waiting one, boolean read) {
         client.call(
                         voter,
-                        path + one.item().operation(),
+                        RegisterProtocol.vote(one.item().operation()).named(space),
                         one.item().call(),
-                        RegisterCall.Answer.class,
                         limit)
                 .whenComplete(
                         (answer, error) -> {
@@ -127,7 +126,7 @@ final class VoterLine {
 
     private void send(List<Waiting> together, boolean read) {
         RegisterBatch batch = new RegisterBatch(together.stream().map(Waiting::item).toList());
-        client.call(voter, path + "batch", batch, RegisterBatch.Answers.class, limit)
+        client.call(voter, RegisterProtocol.BATCH.named(space), batch, limit)
                 .whenComplete(
                         (answers, error) -> {
                             done(read);

@@ -3,6 +3,7 @@ package io.understudy.cluster.report;
 import io.understudy.cluster.heartbeat.Heartbeat;
 import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
@@ -32,7 +33,8 @@ public final class Reports implements AutoCloseable {
     public static final int MAXIMUM_BYTES = 384 * 1024;
 
     private static final System.Logger LOG = System.getLogger(Reports.class.getName());
-    private static final String PATH = "/report";
+    private static final PeerEndpoint<Void, Published> REPORT =
+            PeerEndpoint.call("/report", Void.class, Published.class);
     private static final Duration LIMIT = Duration.ofSeconds(1);
     private static final long RETRY_MILLIS = 250;
 
@@ -70,7 +72,7 @@ public final class Reports implements AutoCloseable {
         this.heartbeat = heartbeat;
         this.nanoTime = nanoTime;
         server.handle(
-                PATH,
+                REPORT,
                 request -> {
                     Report own = reports.get(self);
                     return own == null
@@ -154,7 +156,7 @@ public final class Reports implements AutoCloseable {
         if (closed || !lacks(peer) || underWay.putIfAbsent(peer, true) != null) {
             return;
         }
-        client.call(peer, PATH, null, Published.class, LIMIT)
+        client.call(peer, REPORT, null, LIMIT)
                 .whenComplete(
                         (answer, error) -> {
                             underWay.remove(peer);

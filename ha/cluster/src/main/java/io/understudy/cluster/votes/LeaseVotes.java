@@ -4,6 +4,7 @@ import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -52,7 +53,8 @@ import java.util.stream.Collectors;
 public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
 
     /** The one path of the peer protocol: a channel of lists and answers. */
-    static final String PATH = "/leases/lists";
+    static final PeerEndpoint<Void, PeerChannel> LISTS =
+            PeerEndpoint.memberChannel("/leases/lists");
 
     private static final System.Logger LOG = System.getLogger(LeaseVotes.class.getName());
 
@@ -125,7 +127,7 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
         this.datagrams = new ListDatagrams(node, secret);
         this.longest = member.voter().map(voter -> new LongestLease(disk, voter, lock, this::now));
         if (node.isVoter()) {
-            peering.server().handleMemberChannel(PATH, this::answer);
+            peering.server().handleChannel(LISTS, this::answer);
         }
         peering.heartbeat().listen(this);
         peering.whenMemberMoved(() -> datagrams.addMembers(peering.node()));
@@ -149,7 +151,7 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
     private void connect() {
         for (NodeName voter : voters) {
             if (!voter.equals(self) && !lines.containsKey(voter)) {
-                Supplier<PeerChannel> dial = () -> peering.client().channelByMain(voter, PATH);
+                Supplier<PeerChannel> dial = () -> peering.client().channel(voter, LISTS);
                 lines.put(voter, new ListLine(self, voter, dial, this::answered));
             }
         }

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.cluster.document.SavedFile;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.peer.Secret;
@@ -150,7 +151,13 @@ class NodeRestoreTest {
                             () ->
                                     result(
                                             client.call(
-                                                    BETA, "/ledger/keys", null, Map.class, limit)));
+                                                    BETA,
+                                                    PeerEndpoint.call(
+                                                            "/ledger/keys",
+                                                            Object.class,
+                                                            Map.class),
+                                                    null,
+                                                    limit)));
             assertEquals(PeerException.Kind.NOT_AUTHENTIC, refused.kind());
         }
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cluster.heartbeat.ProofOfDeath.GuardAnswer;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.testing.ChildJvm;
 import io.understudy.cluster.testing.TestNodes;
@@ -102,7 +103,7 @@ class ProofOfDeathTest {
         try (PeerServer guard = new PeerServer(node, node.guardPort(), SECRET);
                 ChildJvm beta = child()) {
             guard.handle(
-                    "/guard",
+                    PeerEndpoint.call("/guard", Void.class, Object.class),
                     request -> {
                         asked.incrementAndGet();
                         return new GuardAnswer("beta", "dead", stopped.get(), false);
@@ -127,7 +128,7 @@ class ProofOfDeathTest {
         try (PeerServer guard = new PeerServer(node, node.guardPort(), SECRET);
                 ChildJvm beta = child()) {
             guard.handle(
-                    "/guard/fence",
+                    PeerEndpoint.call("/guard/fence", Void.class, Object.class),
                     request -> {
                         assertEquals(ALPHA, request.from());
                         asked.incrementAndGet();
@@ -135,7 +136,8 @@ class ProofOfDeathTest {
                         return new GuardAnswer("beta", "dead", false, true);
                     });
             guard.handle(
-                    "/guard", request -> new GuardAnswer("beta", "dead", asked.get() > 0, true));
+                    PeerEndpoint.call("/guard", Void.class, Object.class),
+                    request -> new GuardAnswer("beta", "dead", asked.get() > 0, true));
             guard.start();
             waitFor(Contact.HEARD);
             beta.signal("STOP");
@@ -162,7 +164,9 @@ class ProofOfDeathTest {
                         proof.ask(BETA).toCompletableFuture().join();
                         return proof.loss(BETA).equals(Optional.of(Loss.SILENT));
                     });
-            guard.handle("/guard", request -> new GuardAnswer("beta", "alive", false, false));
+            guard.handle(
+                    PeerEndpoint.call("/guard", Void.class, Object.class),
+                    request -> new GuardAnswer("beta", "alive", false, false));
             guard.start();
             eventually(
                     "the guard's answer shows that the server hangs",

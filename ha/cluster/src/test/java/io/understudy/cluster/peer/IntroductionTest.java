@@ -37,7 +37,8 @@ class IntroductionTest {
     @BeforeEach
     void open() throws IOException {
         beta = new PeerServer(nodes.wide(BETA), SECRET, "0.1.0");
-        beta.handle("/echo", request -> request.from());
+        beta.handle(
+                PeerEndpoint.call("/echo", Void.class, Object.class), request -> request.from());
         beta.whenRefused(
                 (member, code, theirs, ours) ->
                         told.add(member + " " + code + " " + theirs + " " + ours));
@@ -87,7 +88,12 @@ class IntroductionTest {
 
     private NodeName ask(NodeConfiguration caller, String version) {
         try (PeerClient client = new PeerClient(caller, SECRET, version)) {
-            return result(client.call(BETA, "/echo", null, NodeName.class, LIMIT));
+            return result(
+                    client.call(
+                            BETA,
+                            PeerEndpoint.call("/echo", Object.class, NodeName.class),
+                            null,
+                            LIMIT));
         }
     }
 

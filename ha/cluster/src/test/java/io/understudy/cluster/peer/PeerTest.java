@@ -55,22 +55,22 @@ class PeerTest {
     void open() throws IOException {
         server = new PeerServer(nodes.node(BETA), SECRET, "");
         server.handle(
-                "/echo",
+                PeerEndpoint.call("/echo", Question.class, Object.class),
                 request -> {
-                    Question question = request.as(Question.class);
+                    Question question = request.body();
                     return new Echo(request.from(), question.who(), question.number());
                 });
         server.handle(
-                "/refuse",
+                PeerEndpoint.call("/refuse", Void.class, Object.class),
                 request -> {
                     throw new PeerRefusal("Not today: it rains.");
                 });
         server.handle(
-                "/fail",
+                PeerEndpoint.call("/fail", Void.class, Object.class),
                 request -> {
                     throw new IllegalStateException("broken inside");
                 });
-        server.handle("/nothing", request -> null);
+        server.handle(PeerEndpoint.call("/nothing", Void.class, Object.class), request -> null);
         server.start();
         client = new PeerClient(nodes.node(ALPHA), SECRET, "");
     }
@@ -84,9 +84,21 @@ class PeerTest {
     @Test
     void callsAndAnswers() {
         Question question = new Question(NodeName.of("gamma"), 7);
-        Echo echo = result(client.call(BETA, "/echo", question, Echo.class, LIMIT));
+        Echo echo =
+                result(
+                        client.call(
+                                BETA,
+                                PeerEndpoint.call("/echo", Object.class, Echo.class),
+                                question,
+                                LIMIT));
         assertEquals(new Echo(ALPHA, NodeName.of("gamma"), 7), echo);
-        assertNull(result(client.call(BETA, "/nothing", null, Echo.class, LIMIT)));
+        assertNull(
+                result(
+                        client.call(
+                                BETA,
+                                PeerEndpoint.call("/nothing", Object.class, Echo.class),
+                                null,
+                                LIMIT)));
         assertEquals(2, server.counters().answered());
     }
 
@@ -94,12 +106,22 @@ class PeerTest {
     void aKeptConnectionAnswersWithoutWaitingForDelayedAcks() {
         Question question = new Question(ALPHA, 1);
         for (int i = 0; i < 50; i++) {
-            result(client.call(BETA, "/echo", question, Echo.class, LIMIT));
+            result(
+                    client.call(
+                            BETA,
+                            PeerEndpoint.call("/echo", Object.class, Echo.class),
+                            question,
+                            LIMIT));
         }
         int calls = 200;
         long begin = System.nanoTime();
         for (int i = 0; i < calls; i++) {
-            result(client.call(BETA, "/echo", question, Echo.class, LIMIT));
+            result(
+                    client.call(
+                            BETA,
+                            PeerEndpoint.call("/echo", Object.class, Echo.class),
+                            question,
+                            LIMIT));
         }
         assertEquals(50 + calls, server.counters().answered(), 1);
         // Delayed ACKs would cost 40 ms per call.
@@ -132,9 +154,9 @@ class PeerTest {
                                     result(
                                             stranger.call(
                                                     BETA,
-                                                    "/echo",
+                                                    PeerEndpoint.call(
+                                                            "/echo", Object.class, Echo.class),
                                                     new Question(ALPHA, 1),
-                                                    Echo.class,
                                                     LIMIT)));
             assertEquals(Kind.NOT_AUTHENTIC, e.kind());
             assertTrue(e.getMessage().contains("cluster.secret-file"), e.getMessage());
@@ -149,7 +171,14 @@ class PeerTest {
         PeerException e =
                 assertThrows(
                         PeerException.class,
-                        () -> result(client.call(BETA, "/echo", large, Echo.class, LIMIT)));
+                        () ->
+                                result(
+                                        client.call(
+                                                BETA,
+                                                PeerEndpoint.call(
+                                                        "/echo", Object.class, Echo.class),
+                                                large,
+                                                LIMIT)));
         assertEquals(Kind.REFUSED, e.kind());
         assertTrue(e.getMessage().contains("more than a call may have"), e.getMessage());
         assertEquals(0, server.counters().answered());
@@ -160,14 +189,19 @@ class PeerTest {
         try (Relay relay = new Relay(nodes.node(BETA).peerPort())) {
             CountDownLatch all = new CountDownLatch(16);
             server.handle(
-                    "/together",
+                    PeerEndpoint.call("/together", Void.class, Object.class),
                     request -> {
                         all.countDown();
                         return all.await(5, TimeUnit.SECONDS);
                     });
             List<CompletionStage<Boolean>> calls = new ArrayList<>();
             for (int i = 0; i < 16; i++) {
-                calls.add(client.callAt(BETA, relay.port(), "/together", Boolean.class, LIMIT));
+                calls.add(
+                        client.callAt(
+                                BETA,
+                                relay.port(),
+                                PeerEndpoint.call("/together", Void.class, Boolean.class),
+                                LIMIT));
             }
             for (CompletionStage<Boolean> call : calls) {
                 assertTrue(result(call));
@@ -180,10 +214,16 @@ class PeerTest {
     @Test
     void nothingThatIsSaidCanBeReadOnTheWire() throws Exception {
         String said = "the-password-of-the-database";
-        server.handle("/say", request -> said);
+        server.handle(PeerEndpoint.call("/say", Void.class, Object.class), request -> said);
         try (Relay relay = new Relay(nodes.node(BETA).peerPort())) {
             assertEquals(
-                    said, result(client.callAt(BETA, relay.port(), "/say", String.class, LIMIT)));
+                    said,
+                    result(
+                            client.callAt(
+                                    BETA,
+                                    relay.port(),
+                                    PeerEndpoint.call("/say", Void.class, String.class),
+                                    LIMIT)));
             String seen = relay.seen();
             assertTrue(seen.length() > said.length(), "the relay saw nothing");
             assertFalse(seen.contains(said));
@@ -196,7 +236,7 @@ class PeerTest {
         Secret other = TestNodes.secret("another secret, of the same length or so, but other");
         NodeConfiguration node = nodes.node(BETA);
         try (PeerServer middle = new PeerServer(node, node.guardPort(), other)) {
-            middle.handle("/nothing", request -> null);
+            middle.handle(PeerEndpoint.call("/nothing", Void.class, Object.class), request -> null);
             middle.start();
             PeerException e =
                     assertThrows(
@@ -206,8 +246,8 @@ class PeerTest {
                                             client.callAt(
                                                     BETA,
                                                     node.guardPort(),
-                                                    "/nothing",
-                                                    Void.class,
+                                                    PeerEndpoint.call(
+                                                            "/nothing", Void.class, Void.class),
                                                     LIMIT)));
             assertEquals(Kind.NOT_AUTHENTIC, e.kind());
             assertEquals(0, middle.counters().answered());
@@ -226,7 +266,11 @@ class PeerTest {
                 new ServerSocket(
                         nodes.node(BETA).guardPort(), 5, InetAddress.getByName("127.81.2.2"))) {
             CompletionStage<Echo> call =
-                    client.callAt(BETA, plain.getLocalPort(), "/guard", Echo.class, LIMIT);
+                    client.callAt(
+                            BETA,
+                            plain.getLocalPort(),
+                            PeerEndpoint.call("/guard", Void.class, Echo.class),
+                            LIMIT);
             try (Socket caller = plain.accept()) {
                 caller.getOutputStream()
                         .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
@@ -246,7 +290,12 @@ class PeerTest {
                 assertEquals(0, looker.getInputStream().readAllBytes().length);
             }
         }
-        result(client.call(BETA, "/nothing", null, Void.class, LIMIT));
+        result(
+                client.call(
+                        BETA,
+                        PeerEndpoint.call("/nothing", Object.class, Void.class),
+                        null,
+                        LIMIT));
         assertEquals(0, server.counters().notAuthentic());
     }
 
@@ -261,7 +310,12 @@ class PeerTest {
                 socket.connect(new InetSocketAddress("127.81.2.2", nodes.node(BETA).peerPort()));
                 strangers.add(socket);
             }
-            result(client.call(BETA, "/nothing", null, Void.class, Duration.ofSeconds(1)));
+            result(
+                    client.call(
+                            BETA,
+                            PeerEndpoint.call("/nothing", Object.class, Void.class),
+                            null,
+                            Duration.ofSeconds(1)));
         } finally {
             for (Socket socket : strangers) {
                 socket.close();
@@ -273,7 +327,12 @@ class PeerTest {
     @Test
     void aConnectionThatBroughtNothingIsNotUsedAgain() throws Exception {
         try (Relay relay = new Relay(nodes.node(BETA).peerPort())) {
-            result(client.callAt(BETA, relay.port(), "/nothing", Void.class, LIMIT));
+            result(
+                    client.callAt(
+                            BETA,
+                            relay.port(),
+                            PeerEndpoint.call("/nothing", Void.class, Void.class),
+                            LIMIT));
             relay.swallow();
             assertThrows(
                     PeerException.class,
@@ -282,8 +341,7 @@ class PeerTest {
                                     client.callAt(
                                             BETA,
                                             relay.port(),
-                                            "/nothing",
-                                            Void.class,
+                                            PeerEndpoint.call("/nothing", Void.class, Void.class),
                                             Duration.ofMillis(200))));
             relay.carryNewOnes();
             eventually("answered by a new connection", () -> isAnswered(relay));
@@ -293,13 +351,23 @@ class PeerTest {
 
     @Test
     void aRestartedPeerIsReachedAtOnceByTheSameClient() throws Exception {
-        result(client.call(BETA, "/nothing", null, Echo.class, LIMIT));
+        result(
+                client.call(
+                        BETA,
+                        PeerEndpoint.call("/nothing", Object.class, Echo.class),
+                        null,
+                        LIMIT));
         server.close();
         eventually("refused", () -> failure("/nothing").kind() == Kind.NOT_CONNECTED);
         PeerException e = failure("/nothing");
         assertFalse(e.getMessage().contains("null"), e.getMessage());
         open();
-        result(client.call(BETA, "/nothing", null, Echo.class, LIMIT));
+        result(
+                client.call(
+                        BETA,
+                        PeerEndpoint.call("/nothing", Object.class, Echo.class),
+                        null,
+                        LIMIT));
         assertEquals(1, server.counters().answered());
     }
 
@@ -317,8 +385,8 @@ class PeerTest {
                                             client.callAt(
                                                     BETA,
                                                     mute.getLocalPort(),
-                                                    "/guard",
-                                                    Echo.class,
+                                                    PeerEndpoint.call(
+                                                            "/guard", Void.class, Echo.class),
                                                     Duration.ofMillis(200))));
             assertEquals(Kind.UNREACHABLE, e.kind());
             long millis = (System.nanoTime() - begin) / 1_000_000;
@@ -333,9 +401,16 @@ class PeerTest {
     @Test
     void closingTheClientEndsCallsUnderWay() throws Exception {
         CountDownLatch release = new CountDownLatch(1);
-        server.handle("/slow", request -> release.await(10, TimeUnit.SECONDS));
+        server.handle(
+                PeerEndpoint.call("/slow", Void.class, Object.class),
+                request -> release.await(10, TimeUnit.SECONDS));
         CompletableFuture<Object> call =
-                client.call(BETA, "/slow", null, Object.class, LIMIT).toCompletableFuture();
+                client.call(
+                                BETA,
+                                PeerEndpoint.call("/slow", Object.class, Object.class),
+                                null,
+                                LIMIT)
+                        .toCompletableFuture();
         client.close();
         assertThrows(PeerException.class, () -> result(call));
         release.countDown();
@@ -345,8 +420,10 @@ class PeerTest {
     void streamsWhatIsLargeAndChecksIt() throws Exception {
         byte[] large = new byte[3_000_000];
         new Random(7).nextBytes(large);
-        server.handleStream("/large", (request, out) -> out.write(large));
-        try (InputStream in = result(client.open(BETA, "/large", null, LIMIT))) {
+        server.handleStream(
+                PeerEndpoint.stream("/large", Void.class), (request, out) -> out.write(large));
+        try (InputStream in =
+                client.open(BETA, PeerEndpoint.stream("/large", Void.class), null, LIMIT)) {
             assertArrayEquals(large, in.readAllBytes());
         }
     }
@@ -369,11 +446,20 @@ class PeerTest {
         client = new PeerClient(nodes.node(ALPHA), atAlpha, "");
         try (PeerServer beta = server;
                 PeerClient alpha = client) {
-            beta.handle("/nothing", request -> null);
-            beta.handleStream("/data", (request, out) -> out.write("data".getBytes(US_ASCII)));
+            beta.handle(PeerEndpoint.call("/nothing", Void.class, Object.class), request -> null);
+            beta.handleStream(
+                    PeerEndpoint.stream("/data", Void.class),
+                    (request, out) -> out.write("data".getBytes(US_ASCII)));
             beta.start();
-            assertNull(result(alpha.call(BETA, "/nothing", null, Echo.class, LIMIT)));
-            try (InputStream in = result(alpha.open(BETA, "/data", null, LIMIT))) {
+            assertNull(
+                    result(
+                            alpha.call(
+                                    BETA,
+                                    PeerEndpoint.call("/nothing", Object.class, Echo.class),
+                                    null,
+                                    LIMIT)));
+            try (InputStream in =
+                    alpha.open(BETA, PeerEndpoint.stream("/data", Void.class), null, LIMIT)) {
                 return new String(in.readAllBytes(), US_ASCII);
             } catch (PeerException e) {
                 assertEquals(Kind.REFUSED, e.kind());
@@ -399,18 +485,20 @@ class PeerTest {
         client = new PeerClient(nodes.node(ALPHA), atAlpha, "");
         try (PeerServer beta = server;
                 PeerClient alpha = client) {
-            beta.handleChannel("/data", channel -> {});
-            beta.handleMemberChannel(
-                    "/votes",
+            beta.handleChannel(PeerEndpoint.channel("/data"), channel -> {});
+            beta.handleChannel(
+                    PeerEndpoint.memberChannel("/votes"),
                     channel -> {
                         channel.out().write(7);
                         channel.out().flush();
                     });
             beta.start();
             PeerException refused =
-                    assertThrows(PeerException.class, () -> alpha.channel(BETA, "/data"));
+                    assertThrows(
+                            PeerException.class,
+                            () -> alpha.channel(BETA, PeerEndpoint.channel("/data")));
             assertEquals(Kind.REFUSED, refused.kind());
-            try (PeerChannel channel = alpha.channelByMain(BETA, "/votes")) {
+            try (PeerChannel channel = alpha.channel(BETA, PeerEndpoint.memberChannel("/votes"))) {
                 return channel.in().read();
             }
         }
@@ -421,14 +509,15 @@ class PeerTest {
         byte[] part = new byte[1 << 20];
         int parts = 64;
         server.handleStream(
-                "/many",
+                PeerEndpoint.stream("/many", Void.class),
                 (request, out) -> {
                     for (int i = 0; i < parts; i++) {
                         out.write(part);
                     }
                 });
         long begin = System.nanoTime();
-        try (InputStream in = result(client.open(BETA, "/many", null, LIMIT))) {
+        try (InputStream in =
+                client.open(BETA, PeerEndpoint.stream("/many", Void.class), null, LIMIT)) {
             assertEquals(
                     (long) parts << 20, in.transferTo(java.io.OutputStream.nullOutputStream()));
         }
@@ -438,7 +527,7 @@ class PeerTest {
     @Test
     void aStreamMayLastLongerThanTheLimitAsLongAsItGoesOn() throws Exception {
         server.handleStream(
-                "/slow-stream",
+                PeerEndpoint.stream("/slow-stream", Void.class),
                 (request, out) -> {
                     for (int i = 0; i < 12; i++) {
                         out.write(i);
@@ -447,7 +536,11 @@ class PeerTest {
                     }
                 });
         try (InputStream in =
-                result(client.open(BETA, "/slow-stream", null, Duration.ofMillis(400)))) {
+                client.open(
+                        BETA,
+                        PeerEndpoint.stream("/slow-stream", Void.class),
+                        null,
+                        Duration.ofMillis(400))) {
             assertEquals(12, in.readAllBytes().length);
         }
     }
@@ -455,12 +548,13 @@ class PeerTest {
     @Test
     void aStreamThatFailsThereIsAnErrorHere() throws Exception {
         server.handleStream(
-                "/half",
+                PeerEndpoint.stream("/half", Void.class),
                 (request, out) -> {
                     out.write(new byte[100_000]);
                     throw new IllegalStateException("the disk is gone");
                 });
-        try (InputStream in = result(client.open(BETA, "/half", null, LIMIT))) {
+        try (InputStream in =
+                client.open(BETA, PeerEndpoint.stream("/half", Void.class), null, LIMIT)) {
             IOException e = assertThrows(IOException.class, in::readAllBytes);
             assertTrue(e.getMessage().contains("the disk is gone"), e.getMessage());
         }
@@ -471,14 +565,15 @@ class PeerTest {
         CountDownLatch written = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         server.handleStream(
-                "/cut",
+                PeerEndpoint.stream("/cut", Void.class),
                 (request, out) -> {
                     out.write(new byte[200_000]);
                     out.flush();
                     written.countDown();
                     release.await(10, TimeUnit.SECONDS);
                 });
-        try (InputStream in = result(client.open(BETA, "/cut", null, LIMIT))) {
+        try (InputStream in =
+                client.open(BETA, PeerEndpoint.stream("/cut", Void.class), null, LIMIT)) {
             assertTrue(written.await(5, TimeUnit.SECONDS));
             in.readNBytes(200_000);
             server.close();
@@ -492,13 +587,18 @@ class PeerTest {
     void aStreamThatStallsEndsWithinTheLimit() throws Exception {
         CountDownLatch release = new CountDownLatch(1);
         server.handleStream(
-                "/stall",
+                PeerEndpoint.stream("/stall", Void.class),
                 (request, out) -> {
                     out.write(1);
                     out.flush();
                     release.await(10, TimeUnit.SECONDS);
                 });
-        try (InputStream in = result(client.open(BETA, "/stall", null, Duration.ofMillis(300)))) {
+        try (InputStream in =
+                client.open(
+                        BETA,
+                        PeerEndpoint.stream("/stall", Void.class),
+                        null,
+                        Duration.ofMillis(300))) {
             assertEquals(1, in.read());
             IOException e = assertThrows(IOException.class, in::read);
             assertTrue(e.getMessage().contains("nothing came for 300 ms"), e.getMessage());
@@ -509,7 +609,12 @@ class PeerTest {
     private boolean isAnswered(Relay relay) {
         Duration soon = Duration.ofMillis(500);
         try {
-            result(client.callAt(BETA, relay.port(), "/nothing", Void.class, soon));
+            result(
+                    client.callAt(
+                            BETA,
+                            relay.port(),
+                            PeerEndpoint.call("/nothing", Void.class, Void.class),
+                            soon));
             return true;
         } catch (PeerException notYet) {
             return false;
@@ -519,7 +624,13 @@ class PeerTest {
     private PeerException failure(String path) {
         return assertThrows(
                 PeerException.class,
-                () -> result(client.call(BETA, path, null, Echo.class, LIMIT)));
+                () ->
+                        result(
+                                client.call(
+                                        BETA,
+                                        PeerEndpoint.call(path, Void.class, Echo.class),
+                                        null,
+                                        LIMIT)));
     }
 
     /** Carries connections to the peer port, keeps what went by, and can let all of it vanish. */

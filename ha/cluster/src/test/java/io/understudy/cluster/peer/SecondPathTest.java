@@ -54,9 +54,12 @@ class SecondPathTest {
 
     private void serve(NodeConfiguration node) throws IOException {
         PeerServer server = keep(new PeerServer(node, SECRET, ""));
-        server.handle("/greet", request -> "hello " + request.from());
-        server.handleMemberChannel("/lists", channel -> {});
-        server.handleStream("/bytes", (request, out) -> out.write(BYTES));
+        server.handle(
+                PeerEndpoint.call("/greet", Void.class, Object.class),
+                request -> "hello " + request.from());
+        server.handleChannel(PeerEndpoint.memberChannel("/lists"), channel -> {});
+        server.handleStream(
+                PeerEndpoint.stream("/bytes", Void.class), (request, out) -> out.write(BYTES));
         server.start();
     }
 
@@ -99,11 +102,17 @@ class SecondPathTest {
     }
 
     private String greet() {
-        return result(client.call(BETA, "/greet", null, String.class, LIMIT));
+        return result(
+                client.call(
+                        BETA,
+                        PeerEndpoint.call("/greet", Object.class, String.class),
+                        null,
+                        LIMIT));
     }
 
     private byte[] bytes() throws IOException {
-        try (InputStream in = result(client.open(BETA, "/bytes", null, LIMIT))) {
+        try (InputStream in =
+                client.open(BETA, PeerEndpoint.stream("/bytes", Void.class), null, LIMIT)) {
             return in.readAllBytes();
         }
     }
@@ -126,7 +135,9 @@ class SecondPathTest {
     void leasesAndProofOfDeathAreAskedForByTheNetworkOnly() throws Exception {
         serve(atDirect());
         observed(PathState.LOST, PathState.UP);
-        assertThrows(PeerException.class, () -> client.channelByMain(BETA, "/lists"));
+        assertThrows(
+                PeerException.class,
+                () -> client.channel(BETA, PeerEndpoint.memberChannel("/lists")));
         assertThrows(
                 PeerException.class,
                 () ->
@@ -134,8 +145,7 @@ class SecondPathTest {
                                 client.callAt(
                                         BETA,
                                         nodes.node(BETA).peerPort(),
-                                        "/greet",
-                                        String.class,
+                                        PeerEndpoint.call("/greet", Void.class, String.class),
                                         LIMIT)));
     }
 

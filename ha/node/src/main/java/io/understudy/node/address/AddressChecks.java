@@ -1,6 +1,7 @@
 package io.understudy.node.address;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.address.AddressReview;
 import io.understudy.core.address.AddressReview.Elsewhere;
@@ -36,7 +37,8 @@ import java.util.stream.Collectors;
 public record AddressChecks(
         NodeName self, PeerServer server, PeerClient client, BooleanSupplier ungated) {
 
-    private static final String PATH = "/address/interfaces";
+    private static final PeerEndpoint<Void, Told> INTERFACES =
+            PeerEndpoint.call("/address/interfaces", Void.class, Told.class);
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
     /**
@@ -78,7 +80,7 @@ public record AddressChecks(
 
     /** Answers for this host from now on. */
     public AddressChecks {
-        server.handle(PATH, request -> told(ungated));
+        server.handle(INTERFACES, request -> told(ungated));
     }
 
     /**
@@ -88,7 +90,7 @@ public record AddressChecks(
      */
     public static CompletionStage<Optional<String>> place(
             PeerClient client, NodeName member, IpAddress address) {
-        return client.call(member, PATH, null, Told.class, LIMIT)
+        return client.call(member, INTERFACES, null, LIMIT)
                 .thenApply(told -> HostInterface.place(address, interfaces(told)));
     }
 
@@ -183,7 +185,7 @@ public record AddressChecks(
         Map<NodeName, CompletionStage<Told>> asked = new HashMap<>();
         for (NodeName node : nodes) {
             if (!node.equals(self)) {
-                asked.put(node, client.call(node, PATH, null, Told.class, LIMIT));
+                asked.put(node, client.call(node, INTERFACES, null, LIMIT));
             }
         }
         Map<NodeName, Optional<Told>> told = new HashMap<>();

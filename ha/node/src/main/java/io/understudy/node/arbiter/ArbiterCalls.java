@@ -2,6 +2,7 @@ package io.understudy.node.arbiter;
 
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
@@ -11,13 +12,14 @@ import io.understudy.host.process.PhrasedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The calls between the arbiters of the two nodes. */
 final class ArbiterCalls implements ArbiterPeer {
-    private static final String MACS = "/arbiter/macs";
-    private static final String RACE = "/arbiter/race";
+    private static final PeerEndpoint<Void, Macs> MACS =
+            PeerEndpoint.call("/arbiter/macs", Void.class, Macs.class);
+    private static final PeerEndpoint<Race, Owner> RACE =
+            PeerEndpoint.call("/arbiter/race", Race.class, Owner.class);
     private static final Duration RACE_LIMIT = Duration.ofSeconds(7);
 
     private final PeerClient client;
@@ -45,7 +47,7 @@ final class ArbiterCalls implements ArbiterPeer {
                                 share.get()
                                         .orElseThrow(
                                                 () -> new PeerRefusal("This node has no share."))
-                                        .race(request.as(Race.class).id()));
+                                        .race(request.body().id()));
                     } catch (PhrasedException e) {
                         throw new PeerRefusal(e.getMessage());
                     }
@@ -54,19 +56,11 @@ final class ArbiterCalls implements ArbiterPeer {
 
     @Override
     public Optional<Set<String>> macs() {
-        return call(MACS, null, Macs.class, Peering.CALL_LIMIT).map(Macs::macs);
+        return client.tryAsk(peer, MACS, null, Peering.CALL_LIMIT).map(Macs::macs);
     }
 
     @Override
     public Optional<String> race(String id) {
-        return call(RACE, new Race(id), Owner.class, RACE_LIMIT).map(Owner::name);
-    }
-
-    private <R> Optional<R> call(String path, Object body, Class<R> reply, Duration limit) {
-        return client.call(peer, path, body, reply, limit)
-                .handle((answer, failure) -> Optional.ofNullable(answer))
-                .toCompletableFuture()
-                .completeOnTimeout(Optional.empty(), 2 * limit.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        return client.tryAsk(peer, RACE, new Race(id), RACE_LIMIT).map(Owner::name);
     }
 }

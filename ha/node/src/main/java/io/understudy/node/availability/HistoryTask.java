@@ -1,6 +1,7 @@
 package io.understudy.node.availability;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
@@ -27,7 +28,8 @@ import java.util.function.Supplier;
 public final class HistoryTask implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(HistoryTask.class.getName());
-    private static final String PATH = "/availability/history";
+    private static final PeerEndpoint<Cursor, Page> HISTORY =
+            PeerEndpoint.call("/availability/history", Cursor.class, Page.class);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -64,7 +66,7 @@ public final class HistoryTask implements AutoCloseable {
         this.peers = peers;
         file = new HistoryFile(path, history.store());
         replicator = new HistoryReplicator(history.store());
-        server.handle(PATH, request -> replicator.pageAfter(request.as(Cursor.class)));
+        server.handle(HISTORY, request -> replicator.pageAfter(request.body()));
     }
 
     /** Loads the file in the background, and starts the rounds. */
@@ -98,8 +100,7 @@ public final class HistoryTask implements AutoCloseable {
     }
 
     private Optional<Page> call(NodeName peer, Cursor cursor) {
-        return PeerClient.answered(
-                peer, client.call(peer, PATH, cursor, Page.class, CALL_TIMEOUT), CALL_TIMEOUT);
+        return client.tryAsk(peer, HISTORY, cursor, CALL_TIMEOUT);
     }
 
     private void save() {

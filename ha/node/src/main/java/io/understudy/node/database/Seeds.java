@@ -1,25 +1,23 @@
 package io.understudy.node.database;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
-import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Whole copies of databases over the peer protocol's checked streams. */
 public final class Seeds {
 
-    private static final String PATH = "/seed";
+    private static final PeerEndpoint<Wanted, InputStream> SEED =
+            PeerEndpoint.stream("/seed", Wanted.class);
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     /** On the wire. */
@@ -32,9 +30,9 @@ public final class Seeds {
             PeerServer server,
             BiFunction<InstanceName, String, Optional<DatabaseEngine>> engineOf) {
         server.handleStream(
-                PATH,
+                SEED,
                 (request, out) -> {
-                    Wanted wanted = request.as(Wanted.class);
+                    Wanted wanted = request.body();
                     Optional<DatabaseEngine> engine =
                             engineOf.apply(InstanceName.of(wanted.instance()), wanted.database());
                     if (engine.isEmpty()) {
@@ -51,20 +49,10 @@ public final class Seeds {
     public static SeedSource of(
             PeerClient client, Supplier<NodeName> peer, InstanceName instance, String database) {
         return epoch ->
-                open(client, peer.get(), new Wanted(instance.value(), database, epoch.value()));
-    }
-
-    private static InputStream open(PeerClient client, NodeName peer, Wanted wanted)
-            throws IOException, InterruptedException {
-        try {
-            return client.open(peer, PATH, wanted, LIMIT)
-                    .toCompletableFuture()
-                    .get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new IOException(
-                    peer + " did not begin to send the copy within " + LIMIT.toSeconds() + " s", e);
-        }
+                client.open(
+                        peer.get(),
+                        SEED,
+                        new Wanted(instance.value(), database, epoch.value()),
+                        LIMIT);
     }
 }

@@ -1,6 +1,8 @@
 package io.understudy.node.files;
 
+import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.instance.InstanceName;
@@ -27,7 +29,7 @@ public record FileReplication(
         Clock wall,
         LongSupplier nanos) {
 
-    private static final String PATH = "/files";
+    private static final PeerEndpoint<Void, PeerChannel> CHANNEL = PeerEndpoint.channel("/files");
 
     /**
      * Returns the directories of an instance, none at first.
@@ -51,7 +53,7 @@ public record FileReplication(
             return Optional.empty();
         }
         try {
-            return Optional.of(FileConnection.of(client.channel(peer.get(), PATH), nanos));
+            return Optional.of(FileConnection.of(client.channel(peer.get(), CHANNEL), nanos));
         } catch (PeerException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -60,7 +62,7 @@ public record FileReplication(
     /** Accepts the connections of active nodes. */
     public void serve(PeerServer server, Function<InstanceName, Optional<ReplicatedFiles>> files) {
         server.handleChannel(
-                PATH,
+                CHANNEL,
                 channel -> {
                     FileConnection connection = FileConnection.of(channel, nanos);
                     Handshake handshake = Handshake.read(connection.in());

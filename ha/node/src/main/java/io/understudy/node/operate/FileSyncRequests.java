@@ -1,6 +1,7 @@
 package io.understudy.node.operate;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
@@ -16,7 +17,8 @@ import java.util.Optional;
 /** Starts a round of an instance's replicated directories, whichever node is asked. */
 final class FileSyncRequests {
 
-    private static final String PATH = "/files/sync";
+    private static final PeerEndpoint<Request, Reply> SYNC =
+            PeerEndpoint.call("/files/sync", Request.class, Reply.class);
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     /** On the wire. */
@@ -30,11 +32,11 @@ final class FileSyncRequests {
     FileSyncRequests(Recoveries recoveries, PeerServer server, PeerClient client) {
         this.client = client;
         server.handle(
-                PATH,
+                SYNC,
                 request ->
                         new Reply(
                                 recoveries
-                                        .loop(InstanceName.of(request.as(Request.class).instance()))
+                                        .loop(InstanceName.of(request.body().instance()))
                                         .flatMap(FileSyncRequests::startHere)
                                         .orElse(null)));
     }
@@ -69,10 +71,6 @@ final class FileSyncRequests {
 
     private Optional<FileSyncView> startOn(NodeName peer, InstanceName instance) {
         Request request = new Request(instance.value());
-        return PeerClient.answered(
-                        peer,
-                        client.call(peer, PATH, request, Reply.class, LIMIT),
-                        LIMIT.plusSeconds(1))
-                .map(Reply::started);
+        return client.tryAsk(peer, SYNC, request, LIMIT).map(Reply::started);
     }
 }

@@ -1,6 +1,7 @@
 package io.understudy.node.operate;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -41,9 +42,12 @@ import java.util.concurrent.TimeoutException;
 public final class Requests implements Actions {
 
     private static final System.Logger LOG = System.getLogger(Requests.class.getName());
-    private static final String OPERATE = "/operate";
-    private static final String TRY_AGAIN = "/try-again";
-    private static final String OPERATION = "/operation";
+    private static final PeerEndpoint<Asked, OperationView> OPERATE =
+            PeerEndpoint.call("/operate", Asked.class, OperationView.class);
+    private static final PeerEndpoint<Name, Found> TRY_AGAIN =
+            PeerEndpoint.call("/try-again", Name.class, Found.class);
+    private static final PeerEndpoint<Id, Found> OPERATION =
+            PeerEndpoint.call("/operation", Id.class, Found.class);
     private static final Duration LIMIT = Duration.ofMillis(900);
     private static final int REMEMBERED = 200;
 
@@ -100,17 +104,17 @@ public final class Requests implements Actions {
                                         .map(Settings::peer),
                         server,
                         client);
-        server.handle(OPERATE, request -> here(request.as(Asked.class)));
+        server.handle(OPERATE, request -> here(request.body()));
         server.handle(
                 OPERATION,
                 request -> {
-                    Id asked = request.as(Id.class);
+                    Id asked = request.body();
                     return new Found(operations.view(asked.id(), asked.locale()).orElse(null));
                 });
         server.handle(
                 TRY_AGAIN,
                 request -> {
-                    InstanceName instance = InstanceName.of(request.as(Name.class).instance());
+                    InstanceName instance = InstanceName.of(request.body().instance());
                     recoveries.loop(instance).ifPresent(Requests::tryAgain);
                     return new Found(null);
                 });
@@ -175,7 +179,7 @@ public final class Requests implements Actions {
         }
         OperationView begun = here(asked);
         if (loop.situation().contact() == Contact.HEARD) {
-            client.call(peer, TRY_AGAIN, new Name(asked.instance()), Found.class, LIMIT)
+            client.call(peer, TRY_AGAIN, new Name(asked.instance()), LIMIT)
                     .exceptionally(
                             error -> {
                                 LOG.log(
@@ -210,7 +214,7 @@ public final class Requests implements Actions {
     }
 
     private OperationView forward(NodeName peer, Asked asked) throws RefusedException {
-        OperationView view = call(peer, OPERATE, asked, OperationView.class);
+        OperationView view = call(peer, OPERATE, asked);
         synchronized (elsewhere) {
             elsewhere.put(view.id(), peer);
             if (elsewhere.size() > REMEMBERED) {
@@ -257,8 +261,7 @@ public final class Requests implements Actions {
         }
         try {
             return Optional.ofNullable(
-                    call(peer, OPERATION, new Id(id, locale.toLanguageTag()), Found.class)
-                            .operation());
+                    call(peer, OPERATION, new Id(id, locale.toLanguageTag())).operation());
         } catch (RefusedException unknown) {
             // The node that took it does not answer: neither done nor failed.
             return Optional.of(
@@ -275,10 +278,10 @@ public final class Requests implements Actions {
         }
     }
 
-    private <T, R> R call(NodeName peer, String path, T body, Class<R> reply)
+    private <T, R> R call(NodeName peer, PeerEndpoint<T, R> endpoint, T body)
             throws RefusedException {
         try {
-            return client.call(peer, path, body, reply, LIMIT)
+            return client.call(peer, endpoint, body, LIMIT)
                     .toCompletableFuture()
                     .get(LIMIT.toMillis() + 200, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -1,6 +1,7 @@
 package io.understudy.node.operate;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
@@ -22,8 +23,10 @@ import java.util.function.Function;
 /** Lists and drops the set-aside database copies of both nodes, whichever node is asked. */
 final class SetAsideRequests {
 
-    private static final String LIST = "/set-aside";
-    private static final String DROP = "/set-aside/drop";
+    private static final PeerEndpoint<Request, SetAsideView> LIST =
+            PeerEndpoint.call("/set-aside", Request.class, SetAsideView.class);
+    private static final PeerEndpoint<Request, Dropped> DROP =
+            PeerEndpoint.call("/set-aside/drop", Request.class, Dropped.class);
     private static final Duration LIST_LIMIT = Duration.ofSeconds(2);
     private static final Duration DROP_LIMIT = Duration.ofSeconds(30);
 
@@ -51,10 +54,10 @@ final class SetAsideRequests {
         server.handle(
                 LIST,
                 request -> {
-                    InstanceName instance = InstanceName.of(request.as(Request.class).instance());
+                    InstanceName instance = InstanceName.of(request.body().instance());
                     return new SetAsideView(local.list(instance), List.of());
                 });
-        server.handle(DROP, request -> dropHere(request.as(Request.class)));
+        server.handle(DROP, request -> dropHere(request.body()));
     }
 
     SetAsideView list(InstanceName instance) throws RefusedException {
@@ -68,7 +71,7 @@ final class SetAsideRequests {
         Optional<NodeName> peer = peers.apply(instance);
         if (peer.isPresent()) {
             Request request = new Request(instance.value(), null);
-            ask(peer.get(), LIST, request, SetAsideView.class, LIST_LIMIT)
+            client.tryAsk(peer.get(), LIST, request, LIST_LIMIT)
                     .ifPresentOrElse(
                             view -> copies.addAll(view.copies()),
                             () -> unanswered.add(peer.get().value()));
@@ -112,7 +115,7 @@ final class SetAsideRequests {
 
     private Optional<Dropped> drop(NodeName node, Request request) throws RefusedException {
         if (!node.equals(local.node())) {
-            return ask(node, DROP, request, Dropped.class, DROP_LIMIT);
+            return client.tryAsk(node, DROP, request, DROP_LIMIT);
         }
         try {
             return Optional.of(dropHere(request));
@@ -132,12 +135,6 @@ final class SetAsideRequests {
             }
         }
         return new Dropped(true);
-    }
-
-    private <R> Optional<R> ask(
-            NodeName peer, String path, Request request, Class<R> reply, Duration limit) {
-        return PeerClient.answered(
-                peer, client.call(peer, path, request, reply, limit), limit.plusSeconds(1));
     }
 
     private RefusedException diskError(IOException e) {

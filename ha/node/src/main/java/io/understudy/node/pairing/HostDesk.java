@@ -3,6 +3,7 @@ package io.understudy.node.pairing;
 import io.understudy.cluster.member.HostWords;
 import io.understudy.cluster.member.HostWords.Word;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -34,7 +35,8 @@ import java.util.stream.Collectors;
 /** The hosts of all members, asked for themselves. */
 public final class HostDesk implements Hosts {
 
-    private static final String STOP = "/host/stop";
+    private static final PeerEndpoint<Stop, Begun> STOP =
+            PeerEndpoint.call("/host/stop", Stop.class, Begun.class);
     private static final Duration LIMIT = Duration.ofMillis(1100);
     private static final Set<String> PRESENT = Set.of("SELF", "HEARD");
 
@@ -76,7 +78,7 @@ public final class HostDesk implements Hosts {
         server.handle(
                 STOP,
                 request -> {
-                    Stop asked = request.as(Stop.class);
+                    Stop asked = request.body();
                     stop.accept(asked.handOver(), asked.by());
                     return new Begun(true);
                 });
@@ -183,7 +185,7 @@ public final class HostDesk implements Hosts {
                     Phrase.of("name-one-clustermembers"));
         }
         try {
-            client.call(member, STOP, new Stop(handOver, by), Begun.class, LIMIT)
+            client.call(member, STOP, new Stop(handOver, by), LIMIT)
                     .toCompletableFuture()
                     .get(2 * LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -4,6 +4,7 @@ import io.understudy.cluster.member.HostWords;
 import io.understudy.cluster.member.HostWords.Word;
 import io.understudy.cluster.neighbour.Neighbours;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.address.ConfiguredAddress;
@@ -46,7 +47,8 @@ import java.util.stream.Stream;
 /** Compares the hosts of two nodes, and makes them a pair. */
 public final class PairDesk implements Pairing {
 
-    private static final String PATH = "/pairing/host";
+    private static final PeerEndpoint<Needs, ServingTraits> HOST =
+            PeerEndpoint.call("/pairing/host", Needs.class, ServingTraits.class);
 
     /** The first question of a host may have PostgreSQL unpacked there. */
     private static final Duration LIMIT = Duration.ofSeconds(18);
@@ -79,7 +81,7 @@ public final class PairDesk implements Pairing {
         this.happenings = happenings;
         this.client = client;
         this.wall = wall;
-        server.handle(PATH, request -> host.traits(request.as(Needs.class).ports()));
+        server.handle(HOST, request -> host.traits(request.body().ports()));
     }
 
     @Override
@@ -153,7 +155,7 @@ public final class PairDesk implements Pairing {
         NodeName name = NodeName.of(member.name());
         return name.equals(node.name())
                 ? CompletableFuture.completedFuture(host.traits(ports))
-                : client.call(name, PATH, new Needs(ports), ServingTraits.class, LIMIT);
+                : client.call(name, HOST, new Needs(ports), LIMIT);
     }
 
     private Side side(ClusterView.Member member, CompletionStage<ServingTraits> serving)

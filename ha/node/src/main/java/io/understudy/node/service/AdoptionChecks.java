@@ -2,6 +2,7 @@ package io.understudy.node.service;
 
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Engine;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 public record AdoptionChecks(
         NodeName self, Children children, PeerServer server, PeerClient client) {
 
-    private static final String PATH = "/database/inspect";
+    private static final PeerEndpoint<Request, Answer> INSPECT =
+            PeerEndpoint.call("/database/inspect", Request.class, Answer.class);
     private static final Duration LIMIT = Duration.ofSeconds(12);
 
     /** On the wire: a group file, the instance in it, and the node that has its data. */
@@ -53,7 +55,7 @@ public record AdoptionChecks(
 
     /** Answers for this host from now on. */
     public AdoptionChecks {
-        server.handle(PATH, request -> inspect(request.as(Request.class), self, children));
+        server.handle(INSPECT, request -> inspect(request.body(), self, children));
     }
 
     /** Checks the instances that are new in {@code wanted} or have a new node; blocks for them. */
@@ -90,11 +92,7 @@ public record AdoptionChecks(
         List<NodeName> nodes = Stream.of(source, standby).distinct().toList();
         nodes.stream()
                 .filter(node -> !node.equals(self))
-                .forEach(
-                        node ->
-                                asked.put(
-                                        node,
-                                        client.call(node, PATH, request, Answer.class, LIMIT)));
+                .forEach(node -> asked.put(node, client.call(node, INSPECT, request, LIMIT)));
         Optional<Answer> own =
                 nodes.contains(self)
                         ? Optional.of(inspect(request, self, children))

@@ -2,6 +2,7 @@ package io.understudy.node.service;
 
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
  */
 public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, PeerClient client) {
 
-    private static final String PATH = "/service/lacks";
+    private static final PeerEndpoint<Asked, Told> CHECK =
+            PeerEndpoint.call("/service/lacks", Asked.class, Told.class);
     private static final Duration LIMIT = Duration.ofSeconds(8);
 
     /** On the wire: group files. */
@@ -47,7 +49,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
 
     /** Answers for this host from now on. */
     public ServiceChecks {
-        server.handle(PATH, request -> own(request.as(Asked.class).groups()));
+        server.handle(CHECK, request -> own(request.body().groups()));
     }
 
     private Told own(String groups) {
@@ -80,7 +82,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
             if (node.equals(self)) {
                 here = true;
             } else {
-                asked.put(node, client.call(node, PATH, new Asked(text), Told.class, LIMIT));
+                asked.put(node, client.call(node, CHECK, new Asked(text), LIMIT));
             }
         }
         Findings found =

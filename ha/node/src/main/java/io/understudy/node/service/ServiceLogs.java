@@ -1,6 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.instance.InstanceName;
@@ -20,7 +21,8 @@ import java.util.concurrent.TimeoutException;
 /** Reads a service's log on this node or fetches it from another one. */
 public final class ServiceLogs {
 
-    private static final String PATH = "/service/log";
+    private static final PeerEndpoint<Request, ServiceLogView> READ =
+            PeerEndpoint.call("/service/log", Request.class, ServiceLogView.class);
     private static final Duration LIMIT = Duration.ofSeconds(3);
 
     private final NodeName self;
@@ -35,7 +37,7 @@ public final class ServiceLogs {
         this.self = self;
         this.data = data;
         this.client = client;
-        server.handle(PATH, request -> readHere(request.as(Request.class)));
+        server.handle(READ, request -> readHere(request.body()));
     }
 
     /**
@@ -51,7 +53,7 @@ public final class ServiceLogs {
         try {
             return node.equals(self)
                     ? readHere(request)
-                    : client.call(node, PATH, request, ServiceLogView.class, LIMIT)
+                    : client.call(node, READ, request, LIMIT)
                             .toCompletableFuture()
                             .get(2 * LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.understudy.node.status;
 import io.understudy.cluster.casting.CastingService;
 import io.understudy.cluster.casting.CastingState;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.casting.CastingRecord;
 import io.understudy.core.node.NodeName;
@@ -18,7 +19,8 @@ import java.util.Optional;
 /** Builds the view of the casting vote, including the peer's trouble with the arbiter. */
 public final class CastingViews {
 
-    private static final String PATH = "/arbiter-problem";
+    private static final PeerEndpoint<Report, Report> PROBLEM =
+            PeerEndpoint.call("/arbiter-problem", Report.class, Report.class);
     private static final Duration TIMEOUT = Duration.ofMillis(900);
 
     /** On the wire; {@code problem} is null if there is none. */
@@ -35,7 +37,8 @@ public final class CastingViews {
         this.casting = casting;
         this.client = client;
         this.wall = wall;
-        server.handle(PATH, request -> new Report(view().map(CastingView::problem).orElse(null)));
+        server.handle(
+                PROBLEM, request -> new Report(view().map(CastingView::problem).orElse(null)));
     }
 
     /** Asks the peer for its problem without blocking. The last answer stands if the call fails. */
@@ -44,7 +47,7 @@ public final class CastingViews {
             peerProblem = null;
             return;
         }
-        client.call(peer(), PATH, new Report(null), Report.class, TIMEOUT)
+        client.call(peer(), PROBLEM, new Report(null), TIMEOUT)
                 .thenAccept(report -> peerProblem = report.problem());
     }
 

@@ -1,6 +1,7 @@
 package io.understudy.node.status;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -42,8 +43,10 @@ public record Explanations(
         PeerClient client)
         implements Reasons {
 
-    private static final String PART = "/explanation";
-    private static final String DECISIONS = "/decisions";
+    private static final PeerEndpoint<Asked, NodePart> PART =
+            PeerEndpoint.call("/explanation", Asked.class, NodePart.class);
+    private static final PeerEndpoint<Span, DecisionsView.OfNode> DECISIONS =
+            PeerEndpoint.call("/decisions", Span.class, DecisionsView.OfNode.class);
     private static final Duration LIMIT = Duration.ofMillis(800);
 
     /** On the wire. */
@@ -54,8 +57,8 @@ public record Explanations(
 
     /** Answers the other nodes from now on. */
     public Explanations {
-        server.handle(PART, request -> own(InstanceName.of(request.as(Asked.class).instance())));
-        server.handle(DECISIONS, request -> own(request.as(Span.class)));
+        server.handle(PART, request -> own(InstanceName.of(request.body().instance())));
+        server.handle(DECISIONS, request -> own(request.body()));
     }
 
     @Override
@@ -65,7 +68,7 @@ public record Explanations(
                 ofBoth(
                         instance,
                         () -> own(instance),
-                        n -> client.call(n, PART, asked, NodePart.class, LIMIT),
+                        n -> client.call(n, PART, asked, LIMIT),
                         n -> NodeExplainer.silent(instance.value(), n.value()));
         // Looked at last: while a node was asked the instance may have begun to be served.
         ClusterView view = views.view(instance);
@@ -84,7 +87,7 @@ public record Explanations(
                 ofBoth(
                         instance,
                         () -> own(span),
-                        n -> client.call(n, DECISIONS, span, DecisionsView.OfNode.class, LIMIT),
+                        n -> client.call(n, DECISIONS, span, LIMIT),
                         n -> new DecisionsView.OfNode(n.value(), false, false, List.of())));
     }
 

@@ -1,6 +1,8 @@
 package io.understudy.cli.node;
 
 import io.understudy.cluster.casting.CastingFile;
+import io.understudy.cluster.heartbeat.ProofOfDeath;
+import io.understudy.cluster.heartbeat.ProofOfDeath.GuardAnswer;
 import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.membership.MembershipFile;
 import io.understudy.cluster.peer.PeerServer;
@@ -13,16 +15,6 @@ import java.time.Instant;
 final class GuardPort {
 
     private GuardPort() {}
-
-    /**
-     * What a peer is told.
-     *
-     * @param node this member
-     * @param jvm {@code alive} or {@code dead}
-     * @param stopped whether the server process is dead and nothing that it started lives
-     * @param hung whether it was ended because it hung
-     */
-    record Answer(String node, String jvm, boolean stopped, boolean hung) {}
 
     /**
      * Opens the port and answers {@code /guard}, and {@code /guard/fence}, by which a peer that is
@@ -38,22 +30,22 @@ final class GuardPort {
         server.reloadMembersBy(() -> membership.override(setup.node()));
         server.allowMoves(new NodeFileAddresses(setup.file(), System.getenv())::contains);
         String name = setup.node().name().value();
-        server.handle("/guard", request -> answer(name, guard));
+        server.handle(ProofOfDeath.GUARD, request -> answer(name, guard));
         server.handle(
-                "/guard/fence",
+                ProofOfDeath.FENCE,
                 request -> {
                     guard.fence(request.from().value());
                     return answer(name, guard);
                 });
         server.handle(
-                CastingFile.GIVE_PATH,
+                CastingFile.GIVE,
                 request -> CastingFile.give(setup.data(), Instant.now()).orElse(null));
         server.start();
         return server;
     }
 
-    private static Answer answer(String name, Guard guard) {
+    private static GuardAnswer answer(String name, Guard guard) {
         String jvm = guard.isJvmAlive() ? "alive" : "dead";
-        return new Answer(name, jvm, guard.isStopped(), guard.isHung());
+        return new GuardAnswer(name, jvm, guard.isStopped(), guard.isHung());
     }
 }
