@@ -12,6 +12,9 @@
   <modules>
     <module>tests/support</module>
     <module>lib/encoding</module>
+    <module>lib/text</module>
+    <module>lib/os</module>
+    <module>lib/json</module>
     <module>lib/pki</module>
     <module>lib/ldap</module>
     <module>ha/core</module>
@@ -122,6 +125,21 @@
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-ldap</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-os</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-json</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

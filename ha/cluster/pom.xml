@@ -20,6 +20,14 @@
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-os</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-core</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-text</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-encoding</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-os</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-core</artifactId>
     </dependency>
     <!-- Netlink and packet sockets of the guard, and the probes of the gateway arbiter. -->

@@ -15,6 +15,14 @@
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-os</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-encoding</artifactId>
     </dependency>
     <dependency>

@@ -115,6 +115,9 @@
               <outputDirectory>${distribution}/lib/witness</outputDirectory>
               <artifactItems>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-encoding</artifactId><version>${project.version}</version></artifactItem>
+                <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-text</artifactId><version>${project.version}</version></artifactItem>
+                <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-os</artifactId><version>${project.version}</version></artifactItem>
+                <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-json</artifactId><version>${project.version}</version></artifactItem>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-core</artifactId><version>${project.version}</version></artifactItem>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-cluster</artifactId><version>${project.version}</version></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></artifactItem>

@@ -11,6 +11,7 @@ import io.understudy.host.log.QueuedHandler;
 import io.understudy.node.NodeRuntime;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.Node;
+import io.understudy.os.threads.Threads;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.ejb.ConcurrencyManagement;
@@ -102,9 +103,7 @@ public class RecoveryManager implements RunningNode {
     private void exit() {
         if (!exiting) {
             exiting = true;
-            Thread thread = new Thread(() -> System.exit(0), "understudy-exit");
-            thread.setDaemon(true);
-            thread.start();
+            Threads.start("understudy-exit", () -> System.exit(0));
         }
     }
 

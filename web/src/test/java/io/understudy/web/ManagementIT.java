@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.imports.ImportRequest;
 import io.understudy.ejb.imports.ImportService;
 import io.understudy.ejb.management.BuiltInService;
@@ -26,6 +25,7 @@ import io.understudy.part.view.SheetReport;
 import io.understudy.presence.store.PresenceTables;
 import io.understudy.testsupport.EmbeddedPostgres;
 import io.understudy.testsupport.TestCache;
+import io.understudy.text.Phrase;
 import io.understudy.web.security.AdminToken;
 import jakarta.annotation.Resource;
 import jakarta.batch.operations.JobOperator;

@@ -3,12 +3,12 @@ package io.understudy.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.HazelcastView;
 import io.understudy.ejb.grid.JobHandle;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.FakeHosts;
 import io.understudy.web.text.Texts;

@@ -1,16 +1,16 @@
 package io.understudy.batch.cluster;
 
 import io.understudy.cluster.backup.BackupException;
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import jakarta.ws.rs.DELETE;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,12 +24,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -51,14 +49,7 @@ final class ArchiveCatalog implements AutoCloseable {
     private final BackupPlanRepository plans;
 
     /** A share that hangs blocks this thread only. */
-    private final ExecutorService disk =
-            new ThreadPoolExecutor(
-                    0,
-                    1,
-                    1,
-                    TimeUnit.MINUTES,
-                    new ArrayBlockingQueue<>(16),
-                    new NamedThreads("understudy-backup-list"));
+    private final ExecutorService disk = Threads.shrinking("understudy-backup-list", 1, 16);
 
     ArchiveCatalog(NodeAccess node, BackupPlanRepository plans) {
         this.node = node;

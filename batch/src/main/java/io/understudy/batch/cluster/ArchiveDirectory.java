@@ -3,11 +3,11 @@ package io.understudy.batch.cluster;
 import io.understudy.batch.set.Destination;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.EntryWriter;
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
-import io.understudy.core.text.ShellWord;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
+import io.understudy.text.ShellWord;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -201,8 +200,7 @@ final class ArchiveDirectory {
 
     /** Gives a written archive its name. */
     void publish(String name) throws IOException {
-        Files.move(partial(name), path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.syncDirectory(path);
+        DurableFile.rename(partial(name), path.resolve(name));
     }
 
     /** Deletes the incomplete archives of this node. */

@@ -2,13 +2,13 @@ package io.understudy.batch.cluster;
 
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.node.backup.ClusterBackups.BackupScheduleChange;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;

@@ -1,10 +1,10 @@
 package io.understudy.batch.cluster;
 
 import io.understudy.cluster.backup.BackupException;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
+import io.understudy.text.Phrase;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

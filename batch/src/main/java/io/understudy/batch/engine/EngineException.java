@@ -1,6 +1,6 @@
 package io.understudy.batch.engine;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 
 /** An engine, or a program of its, did not do what was asked. */
 public final class EngineException extends Exception {

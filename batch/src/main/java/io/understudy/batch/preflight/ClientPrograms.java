@@ -1,8 +1,8 @@
 package io.understudy.batch.preflight;
 
-import io.understudy.batch.engine.program.ProgramPlaces;
 import io.understudy.core.config.database.ColdDatabase.Engine;
 import io.understudy.core.copy.HostFacts.Program;
+import io.understudy.os.process.ProgramSearch;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +47,7 @@ final class ClientPrograms {
      */
     static List<Program> find(String name) throws InterruptedException {
         List<String> versions = new ArrayList<>();
-        for (Path command : ProgramPlaces.ofHost(VERSIONS).all(name)) {
+        for (Path command : ProgramSearch.ofHost(VERSIONS).all(name)) {
             String version = ask(command);
             if (version != null && !versions.contains(version)) {
                 versions.add(version);

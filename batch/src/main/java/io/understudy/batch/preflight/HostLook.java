@@ -2,7 +2,6 @@ package io.understudy.batch.preflight;
 
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.set.SetFolder;
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.copy.ClientFit;
@@ -12,6 +11,7 @@ import io.understudy.core.copy.HostFacts.Engine;
 import io.understudy.core.copy.HostFacts.Program;
 import io.understudy.core.copy.HostFacts.Room;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +30,7 @@ import java.util.function.Function;
  * as unknown; whoever hangs for good keeps one of a few threads, never the caller.
  */
 final class HostLook implements AutoCloseable {
+    private static final int MAX_QUEUED = 10_000;
 
     /** The limit for everything together on a node that runs. */
     static final Duration LIMIT = Duration.ofSeconds(15);
@@ -53,7 +54,8 @@ final class HostLook implements AutoCloseable {
         this.port = port;
         this.limit = limit;
         this.threads =
-                NamedThreads.resting("understudy-preflight-" + access.node().name(), THREADS);
+                Threads.shrinking(
+                        "understudy-preflight-" + access.node().name(), THREADS, MAX_QUEUED);
     }
 
     /** Looks at this host and asks the engines of all databases of a plan. */

@@ -6,7 +6,6 @@ import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.Dump;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerRequest;
@@ -14,8 +13,9 @@ import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.copy.Finding;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +38,7 @@ import java.util.concurrent.TimeoutException;
  * drops again. No row is read, and what is live is not touched.
  */
 final class SchemaTrial implements AutoCloseable {
+    private static final int MAX_QUEUED = 10_000;
 
     /** The time that all databases together may take. */
     static final Duration LIMIT = Duration.ofSeconds(40);
@@ -71,7 +72,7 @@ final class SchemaTrial implements AutoCloseable {
     SchemaTrial(NodeAccess access, EngineSource source) {
         this.access = access;
         this.source = source;
-        this.thread = NamedThreads.resting("understudy-trial-" + access.node().name(), 1);
+        this.thread = Threads.shrinking("understudy-trial-" + access.node().name(), 1, MAX_QUEUED);
         access.server().handle(TRY, this::answer);
         access.server().handleStream(OUTLINE, this::give);
     }

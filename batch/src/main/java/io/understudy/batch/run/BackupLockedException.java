@@ -1,6 +1,6 @@
 package io.understudy.batch.run;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 
 /** Another backup of the same database is running. The step is retried later. */
 final class BackupLockedException extends Exception {

@@ -3,13 +3,11 @@ package io.understudy.batch.run;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.run.RunFailure.Refused;
 import io.understudy.core.config.database.ColdDatabase;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
+import io.understudy.text.Phrase;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs an operator's command that looks at a database which was loaded and is not live. It finds
@@ -27,43 +25,28 @@ final class CheckCommand {
         if (database.check().isEmpty()) {
             return;
         }
-        Path output = Files.createTempFile(access.scratch(), "check-", ".log");
-        try {
-            ProcessBuilder command =
-                    new ProcessBuilder(database.check())
-                            .redirectErrorStream(true)
-                            .redirectInput(Path.of("/dev/null").toFile())
-                            .redirectOutput(output.toFile());
-            String prefix = "UNDERSTUDY_DATABASE_1_";
-            command.environment().put(prefix + "HOST", access.host());
-            command.environment().put(prefix + "PORT", Integer.toString(access.port()));
-            command.environment().put(prefix + "NAME", name);
-            command.environment().put(prefix + "USER", access.user());
-            database.passwordFile()
-                    .ifPresent(f -> command.environment().put(prefix + "PASSWORD_FILE", f));
-            String shown = String.join(" ", database.check());
-            Process process = command.start();
-            if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-                throw refused(
-                        Phrase.of(
-                                "heard.copy-check-late",
-                                database.name(),
-                                shown,
-                                LIMIT.toMinutes()));
-            }
-            if (process.exitValue() != 0) {
-                throw refused(
-                        Phrase.of(
-                                "heard.copy-check-failed",
-                                database.name(),
-                                shown,
-                                process.exitValue(),
-                                last(output)));
-            }
-        } finally {
-            Files.deleteIfExists(output);
+        Command command = Command.of(database.check());
+        String prefix = "UNDERSTUDY_DATABASE_1_";
+        command.environment().put(prefix + "HOST", access.host());
+        command.environment().put(prefix + "PORT", Integer.toString(access.port()));
+        command.environment().put(prefix + "NAME", name);
+        command.environment().put(prefix + "USER", access.user());
+        database.passwordFile()
+                .ifPresent(f -> command.environment().put(prefix + "PASSWORD_FILE", f));
+        String shown = String.join(" ", database.check());
+        CommandResult result = command.run(LIMIT);
+        if (result.timedOut()) {
+            throw refused(
+                    Phrase.of("heard.copy-check-late", database.name(), shown, LIMIT.toMinutes()));
+        }
+        if (!result.succeeded()) {
+            throw refused(
+                    Phrase.of(
+                            "heard.copy-check-failed",
+                            database.name(),
+                            shown,
+                            result.status(),
+                            last(result.output())));
         }
     }
 
@@ -71,8 +54,8 @@ final class CheckCommand {
         return new Refused(how, Phrase.of("heard.do-check"));
     }
 
-    private static String last(Path output) throws IOException {
-        String all = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
+    private static String last(String output) {
+        String all = output.strip();
         return all.substring(Math.max(0, all.length() - MOST_SHOWN));
     }
 }

@@ -2,10 +2,8 @@ package io.understudy.batch.run;
 
 import io.understudy.batch.control.CopyControl;
 import io.understudy.batch.control.CopyRequest;
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CopiesView;
 import io.understudy.core.view.CopyHistoryView;
 import io.understudy.core.view.CopyRunView;
@@ -15,6 +13,8 @@ import io.understudy.ejb.RunningNode;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -73,8 +72,7 @@ public class CopyManager implements CopyControl {
     private Executor executor;
 
     /** A preflight takes minutes, and the container has one thread for all that is begun there. */
-    private final ExecutorService preflights =
-            Executors.newSingleThreadExecutor(new NamedThreads("understudy-preflight"));
+    private final ExecutorService preflights = Threads.blocking("understudy-preflight", 1);
 
     private ScheduledFuture<?> beat;
     private boolean ended;

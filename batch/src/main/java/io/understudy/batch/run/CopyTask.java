@@ -4,8 +4,8 @@ import io.understudy.batch.run.RunFailure.Refused;
 import io.understudy.batch.set.Manifest;
 import io.understudy.batch.set.SetFolder;
 import io.understudy.batch.set.SetId;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.Map;
 

@@ -2,8 +2,8 @@ package io.understudy.batch.run;
 
 import io.understudy.batch.set.DatabasePlace;
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.understudy.batch.run;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.set.SetException;
 import io.understudy.batch.transfer.TransferException;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 
 /**
  * A failure, for people.

@@ -1,8 +1,8 @@
 package io.understudy.batch.run;
 
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CopyRunView;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.cluster.tls.NativeCrypto;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Optional;

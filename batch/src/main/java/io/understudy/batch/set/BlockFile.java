@@ -2,7 +2,7 @@ package io.understudy.batch.set;
 
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.cluster.tls.NativeCrypto;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

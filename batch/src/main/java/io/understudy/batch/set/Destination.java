@@ -1,7 +1,7 @@
 package io.understudy.batch.set;
 
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,5 +1,6 @@
 package io.understudy.batch.set;
 
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.IntConsumer;
@@ -31,8 +32,7 @@ final class Flusher implements AutoCloseable {
         this.file = file;
         this.durable = durable;
         this.told = file.blocks();
-        this.thread = new Thread(this::run, "understudy-set-disk-" + id);
-        thread.setDaemon(true);
+        this.thread = Threads.create("understudy-set-disk-" + id, this::run);
         thread.start();
     }
 

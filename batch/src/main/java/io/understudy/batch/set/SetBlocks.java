@@ -1,7 +1,7 @@
 package io.understudy.batch.set;
 
 import io.understudy.batch.set.SetException.Kind;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;

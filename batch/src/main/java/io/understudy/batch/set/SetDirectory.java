@@ -2,10 +2,10 @@ package io.understudy.batch.set;
 
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CopySetView;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;

@@ -1,6 +1,6 @@
 package io.understudy.batch.set;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 
 /** A set that cannot be used, made or kept. The message is one sentence with cause and object. */

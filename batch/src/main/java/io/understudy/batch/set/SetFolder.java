@@ -2,8 +2,8 @@ package io.understudy.batch.set;
 
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CopySetView;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.understudy.batch.set;
 
 import io.understudy.batch.set.SetException.Kind;
 import io.understudy.cluster.tls.NativeCrypto;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;

@@ -1,7 +1,8 @@
 package io.understudy.batch.set;
 
 import io.understudy.batch.set.SetException.Kind;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,8 +69,7 @@ public final class SetWriter implements Closeable {
         for (int i = 1; i < BUFFERS; i++) {
             free.add(new byte[Block.RAW]);
         }
-        this.worker = new Thread(this::work, "understudy-set-" + set.id());
-        worker.setDaemon(true);
+        this.worker = Threads.create("understudy-set-" + set.id(), this::work);
         worker.start();
     }
 

@@ -12,7 +12,7 @@ import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

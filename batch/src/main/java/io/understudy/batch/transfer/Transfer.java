@@ -5,19 +5,18 @@ import io.understudy.batch.set.SetBlocks;
 import io.understudy.batch.set.SetId;
 import io.understudy.batch.set.SetOrigin;
 import io.understudy.batch.transfer.TransferException.Kind;
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Heard;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Heard;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -42,9 +41,7 @@ public final class Transfer implements AutoCloseable {
     private final TransferProtocol wire;
     private final Pace pace;
     private final LongSupplier nanos;
-    private final ScheduledExecutorService alive =
-            Executors.newSingleThreadScheduledExecutor(
-                    new NamedThreads("understudy-transfer-alive"));
+    private final ScheduledExecutorService alive = Threads.scheduler("understudy-transfer-alive");
     private final int alreadyThere;
     private final boolean complete;
     private volatile long sent;
@@ -131,9 +128,7 @@ public final class Transfer implements AutoCloseable {
         this.alreadyThere = complete ? ~there : there;
         this.acknowledged = alreadyThere;
         this.sent = (long) alreadyThere * Block.RAW;
-        Thread hearing = new Thread(this::hear, "understudy-transfer-to-" + peer);
-        hearing.setDaemon(true);
-        hearing.start();
+        Threads.start("understudy-transfer-to-" + peer, this::hear);
         long often = TransferProtocol.SILENCE.toMillis() / 4;
         alive.scheduleWithFixedDelay(this::tell, often, often, TimeUnit.MILLISECONDS);
     }

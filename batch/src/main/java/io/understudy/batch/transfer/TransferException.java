@@ -1,6 +1,6 @@
 package io.understudy.batch.transfer;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 
 /** A set that does not get to the other node. The message is one sentence with cause and object. */

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.batch.engine.program.ProgramPlaces;
 import io.understudy.batch.engine.server.Reader;
 import io.understudy.batch.engine.server.RealEngine;
 import io.understudy.batch.engine.server.Restless;
 import io.understudy.core.copy.HostFacts;
+import io.understudy.os.process.ProgramSearch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -305,7 +305,7 @@ public abstract class CopyEngineContract {
                 assertThrows(EngineException.class, () -> engine.facts(place.down(access)))
                         .next()
                         .startsWith(place.down(access).port() == 1 ? "Start it" : "Correct"));
-        var without = place.engine(new ProgramPlaces(List.of(Path.of("/nowhere"))));
+        var without = place.engine(new ProgramSearch(List.of(Path.of("/nowhere"))));
         if (without.isPresent()) {
             assertSaid("this host has no", () -> without.get().dump(access).close());
             assertSaid("this host has no", () -> without.get().load(access, Beside.DRILL).close());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.batch.run.RunPart.Step;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CopyRunView;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -22,7 +22,7 @@ import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.node.NodeConfiguration.Role;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.testing.Configured;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

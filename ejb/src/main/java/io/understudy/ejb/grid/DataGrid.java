@@ -7,6 +7,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -37,8 +38,7 @@ public final class DataGrid implements AutoCloseable {
     private final GridNode node;
     private final Path file;
     private final String name;
-    private final ScheduledThreadPoolExecutor thread =
-            new ScheduledThreadPoolExecutor(1, DataGrid::newThread);
+    private final ScheduledThreadPoolExecutor thread = Threads.scheduler(1, DataGrid::newThread);
     private final GridTunnel tunnel;
     private final HazelcastJobs jobs;
     private final GridMembership membership;
@@ -68,14 +68,11 @@ public final class DataGrid implements AutoCloseable {
         this.tunnel = new GridTunnel(node, name);
         this.jobs = new HazelcastJobs(node.name().value(), thread);
         this.membership = new GridMembership(node, jobs::requestSync);
-        thread.setRemoveOnCancelPolicy(true);
     }
 
     /** Inherits no thread-locals: Payara would tie each lock to the current invocation. */
     private static Thread newThread(Runnable work) {
-        Thread created = new Thread(null, work, "understudy-grid", 0, false);
-        created.setDaemon(true);
-        return created;
+        return Threads.createDetached("understudy-grid", work);
     }
 
     /** Starts Hazelcast in the background and connects the two beans to it. */

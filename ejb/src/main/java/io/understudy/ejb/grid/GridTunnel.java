@@ -1,10 +1,10 @@
 package io.understudy.ejb.grid;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -15,7 +15,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -44,9 +43,8 @@ final class GridTunnel implements AutoCloseable {
 
     private final GridNode node;
     private final String gridName;
-    private final ThreadFactory threads = new NamedThreads("understudy-grid-tunnel");
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(threads);
+    private final ThreadFactory threads = Threads.named("understudy-grid-tunnel");
+    private final ScheduledExecutorService timer = Threads.scheduler(1, threads);
     private final Map<NodeName, ServerSocket> listeners = new ConcurrentHashMap<>();
     private final Map<NodeName, Deque<TunnelConnection>> connections = new HashMap<>();
     private volatile boolean enabled;

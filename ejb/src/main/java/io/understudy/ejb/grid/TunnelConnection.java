@@ -1,7 +1,7 @@
 package io.understudy.ejb.grid;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadFactory;
 record TunnelConnection(Socket local, PeerChannel remote) implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(TunnelConnection.class.getName());
-    private static final ThreadFactory THREADS = new NamedThreads("understudy-grid-relay");
+    private static final ThreadFactory THREADS = Threads.named("understudy-grid-relay");
     private static final int BUFFER_BYTES = 8192;
 
     /** Copies in both directions until either side ends. */

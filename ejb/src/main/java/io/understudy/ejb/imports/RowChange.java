@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.understudy.json.Json;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -21,7 +21,7 @@ record RowChange<R>(String key, R former, R later) {
 
     /** Stores the components of a record, and nothing that its methods derive from them. */
     private static final ObjectMapper JSON =
-            JsonMapper.builder()
+            Json.builder()
                     .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
                     .disable(
                             MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)

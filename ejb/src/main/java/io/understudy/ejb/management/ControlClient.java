@@ -1,9 +1,7 @@
 package io.understudy.ejb.management;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.understudy.json.Json;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import io.understudy.part.view.SheetFault;
@@ -28,8 +26,6 @@ public class ControlClient {
     private static final System.Logger LOG = System.getLogger(ControlClient.class.getName());
     private static final int MAX_CALLS = 8;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
     private final Semaphore slots = new Semaphore(MAX_CALLS);
     private HttpClient client;
@@ -95,7 +91,7 @@ public class ControlClient {
             }
             return type == String.class
                     ? type.cast(response.body())
-                    : JSON.readValue(response.body(), type);
+                    : Json.LENIENT.readValue(response.body(), type);
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -114,7 +110,7 @@ public class ControlClient {
         if (body == null) {
             return new byte[0];
         }
-        return body instanceof byte[] raw ? raw : JSON.writeValueAsBytes(body);
+        return body instanceof byte[] raw ? raw : Json.LENIENT.writeValueAsBytes(body);
     }
 
     private static ServiceException refusal(BuiltInService service, String body)
@@ -122,10 +118,10 @@ public class ControlClient {
         if (body.isEmpty()) {
             return new ServiceException(Kind.PART_SILENT, "part-failed", service.daemon());
         }
-        JsonNode problem = JSON.readTree(body);
+        JsonNode problem = Json.LENIENT.readTree(body);
         if (!problem.path("faults").isEmpty()) {
             return ServiceException.of(
-                    List.of(JSON.treeToValue(problem.get("faults"), SheetFault[].class)),
+                    List.of(Json.LENIENT.treeToValue(problem.get("faults"), SheetFault[].class)),
                     problem.path("detail").asText());
         }
         List<String> values = new ArrayList<>();

@@ -4,8 +4,8 @@ import io.understudy.access.api.AuditLog;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.host.thread.CommonBeat;
-import io.understudy.host.thread.Pools;
 import io.understudy.node.face.RefusedException;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.PartDatabase;
@@ -14,7 +14,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -30,8 +29,7 @@ public final class PasswordChangeAuditor implements AutoCloseable {
 
     private final ServiceRegistry registry;
     private final AuditLog audit;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-presence-audit"));
+    private final ScheduledExecutorService thread = Threads.scheduler("understudy-presence-audit");
 
     public PasswordChangeAuditor(ServiceRegistry registry, AuditLog audit) {
         this.registry = registry;

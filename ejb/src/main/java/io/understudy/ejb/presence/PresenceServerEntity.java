@@ -1,9 +1,8 @@
 package io.understudy.ejb.presence;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.ejb.management.InstantConverter;
+import io.understudy.json.Json;
 import io.understudy.presence.view.PresenceServer;
 import io.understudy.presence.view.ServerReport;
 import io.understudy.presence.view.SessionCount;
@@ -22,8 +21,6 @@ import java.util.List;
 public class PresenceServerEntity {
 
     private static final Duration REPORT_LIFETIME = Duration.ofSeconds(5);
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     @Id private String node;
 
@@ -58,7 +55,7 @@ public class PresenceServerEntity {
     PresenceServer toView(Instant now) {
         ServerReport last;
         try {
-            last = JSON.readValue(report, ServerReport.class);
+            last = Json.LENIENT.readValue(report, ServerReport.class);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("The report of " + node + " cannot be read", e);
         }

@@ -1,12 +1,12 @@
 package io.understudy.ejb.services;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.ejb.services.GroupLayout.Deployment;
 import io.understudy.ejb.services.ServiceRepository.Snapshot;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

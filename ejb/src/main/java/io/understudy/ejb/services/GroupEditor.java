@@ -2,19 +2,19 @@ package io.understudy.ejb.services;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import io.understudy.ejb.services.PlacementRules.Choice;
+import io.understudy.json.Json;
 import io.understudy.node.service.BundledCommand;
 import io.understudy.presence.ejabberd.UploadDirectories;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,6 @@ import java.util.stream.StreamSupport;
 /** Adds a service to a group file, or removes it, and leaves everything else as it is. */
 final class GroupEditor {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NAME = "name";
     private static final String SERVICES = "services";
     private static final String FILES = "files";
@@ -41,13 +40,13 @@ final class GroupEditor {
 
     /** Edits an existing group. */
     GroupEditor(GroupConfiguration existing) {
-        group = JSON.valueToTree(GroupFile.toTree(existing));
+        group = Json.STRICT.valueToTree(GroupFile.toTree(existing));
         timers = existing.timers();
     }
 
     /** Starts a new group. */
     GroupEditor(String name, List<NodeName> nodes) {
-        group = JSON.createObjectNode().put("group", name);
+        group = Json.STRICT.createObjectNode().put("group", name);
         nodes.forEach(node -> group.withArrayProperty("nodes").add(node.value()));
         timers = Timers.FAST;
         List<String> names = nodes.stream().map(NodeName::value).toList();
@@ -74,7 +73,7 @@ final class GroupEditor {
             }
         }
         ObjectNode instance = instanceOrNew(placement.instance(), homeOf(homes.get(0)));
-        ObjectNode entry = external == null ? entry(type) : JSON.valueToTree(external);
+        ObjectNode entry = external == null ? entry(type) : Json.STRICT.valueToTree(external);
         if (!contains(instance, entry)) {
             addDatabase(instance, type.defaultName(), databasePort, external == null);
             addService(instance, entry);
@@ -92,11 +91,12 @@ final class GroupEditor {
 
     private static ObjectNode entry(ServiceType type) {
         ObjectNode entry =
-                JSON.createObjectNode()
+                Json.STRICT
+                        .createObjectNode()
                         .put(NAME, type.id())
                         .put("kind", "process")
                         .put("runs", "both");
-        entry.set("start", JSON.valueToTree(BundledCommand.of(type.id())));
+        entry.set("start", Json.STRICT.valueToTree(BundledCommand.of(type.id())));
         return entry;
     }
 
@@ -134,7 +134,7 @@ final class GroupEditor {
         if (find(instance.path(SERVICES), GroupEditor::isUsers).isPresent()) {
             return;
         }
-        ObjectNode users = JSON.createObjectNode().put(NAME, USERS).put("kind", USERS);
+        ObjectNode users = Json.STRICT.createObjectNode().put(NAME, USERS).put("kind", USERS);
         users.putArray("after");
         addService(instance, users);
         if (timers.startLimit().compareTo(PRESENCE_START) < 0) {
@@ -222,11 +222,11 @@ final class GroupEditor {
                     .forEach(home -> removeServices((ObjectNode) home, GroupEditor::isUsers));
             removeUploads(instance);
         }
-        return JSON.convertValue(entry, new TypeReference<Map<String, Object>>() {});
+        return Json.STRICT.convertValue(entry, new TypeReference<Map<String, Object>>() {});
     }
 
     private void removeServices(ObjectNode instance, Predicate<JsonNode> unwanted) {
-        ArrayNode kept = JSON.createArrayNode();
+        ArrayNode kept = Json.STRICT.createArrayNode();
         for (JsonNode service : instance.path(SERVICES)) {
             if (unwanted.test(service)) {
                 changes.add(Phrase.of("services.change.removed", name(service), name(instance)));

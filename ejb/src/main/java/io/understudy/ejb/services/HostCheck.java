@@ -1,13 +1,13 @@
 package io.understudy.ejb.services;
 
 import io.understudy.aaa.tunnel.TunnelSettings;
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.port.PortOwner;
 import io.understudy.node.service.NodePorts;
+import io.understudy.os.files.DurableFile;
 import io.understudy.presence.ejabberd.EjabberdInstallation;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

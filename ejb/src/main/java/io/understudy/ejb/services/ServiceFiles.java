@@ -1,9 +1,9 @@
 package io.understudy.ejb.services;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.ejb.services.StoredService.Identity;
 import io.understudy.node.service.BundledCommand;
-import io.understudy.part.os.PrivateFiles;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

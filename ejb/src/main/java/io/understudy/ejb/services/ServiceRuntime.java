@@ -2,18 +2,18 @@ package io.understudy.ejb.services;
 
 import io.understudy.cluster.peer.ClusterCipher;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.ejb.services.GroupLayout.Deployment;
 import io.understudy.ejb.services.ServiceRepository.Snapshot;
 import io.understudy.host.thread.CommonBeat;
-import io.understudy.host.thread.Pools;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.Groups;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.service.BuiltInCheck;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -43,8 +42,7 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
     private final DataKeys keys;
     private final CertificateMonitor certificates;
     private final ReentrantLock changing = new ReentrantLock();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-services"));
+    private final ScheduledExecutorService thread = Threads.scheduler("understudy-services");
     private String lastError = "";
 
     private interface Task {

@@ -1,11 +1,11 @@
 package io.understudy.ejb.services;
 
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.services.Setting.Kind;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.PrivateKeys;
 import io.understudy.pki.X509Certificates;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -2,9 +2,9 @@ package io.understudy.ejb.presence;
 
 import io.understudy.access.api.AuditLog;
 import io.understudy.access.audit.model.AuditSearch;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 

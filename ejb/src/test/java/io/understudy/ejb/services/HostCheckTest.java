@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.aaa.server.RadiusSettings;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.services.ServiceView.ServiceState;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

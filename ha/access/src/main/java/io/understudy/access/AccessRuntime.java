@@ -7,15 +7,14 @@ import io.understudy.access.account.PasswordHasher;
 import io.understudy.access.api.AccessServices;
 import io.understudy.access.audit.AuditTrail;
 import io.understudy.host.thread.CommonBeat;
-import io.understudy.host.thread.Pools;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.WorkLock;
+import io.understudy.os.threads.Threads;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 
@@ -26,7 +25,7 @@ public final class AccessRuntime implements AutoCloseable {
     private static final int THREADS = 3;
 
     private final ScheduledExecutorService scheduler =
-            Executors.newScheduledThreadPool(THREADS, Pools.named("understudy-access"));
+            Threads.scheduler(THREADS, Threads.named("understudy-access"));
     private final AuditTrail audit;
     private final AccessServices services;
 

@@ -5,7 +5,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.process.Spawner;
-import io.understudy.host.thread.Pools;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
@@ -20,11 +19,11 @@ import io.understudy.node.service.ServiceChecks;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
 import io.understudy.node.status.AddressWatch;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** The guard connection, and the processes, volumes and addresses of the instances on this host. */
@@ -71,8 +70,7 @@ record HostSubsystem(
                         executors.workers(),
                         context.nanos());
         ServedRecord served = new ServedRecord(context.data().resolve("served"));
-        ScheduledExecutorService healthThread =
-                Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-host-health"));
+        ScheduledExecutorService healthThread = Threads.scheduler("understudy-host-health");
         resources.add(healthThread::shutdownNow);
         Instances instances =
                 new Instances(

@@ -1,9 +1,8 @@
 package io.understudy.node;
 
 import io.understudy.host.thread.CommonBeat;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.threads.Threads;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 
@@ -17,16 +16,17 @@ import java.util.concurrent.ThreadPoolExecutor;
 record NodeExecutors(
         ScheduledExecutorService timer, ThreadPoolExecutor steps, ThreadPoolExecutor workers) {
 
+    private static final int QUEUED = 2_000;
     private static final int STEP_THREADS = 48;
     private static final int WORKER_THREADS = 24;
 
     static NodeExecutors create(ResourceStack resources) {
-        ScheduledExecutorService timer =
-                Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-timer"));
+        ScheduledExecutorService timer = Threads.scheduler("understudy-timer");
         resources.add(timer::shutdownNow);
-        ThreadPoolExecutor steps = Pools.of("understudy-step", STEP_THREADS);
+        ThreadPoolExecutor steps = Threads.prestarted("understudy-step", STEP_THREADS, QUEUED);
         resources.add(steps::shutdownNow);
-        ThreadPoolExecutor workers = Pools.of("understudy-worker", WORKER_THREADS);
+        ThreadPoolExecutor workers =
+                Threads.prestarted("understudy-worker", WORKER_THREADS, QUEUED);
         resources.add(workers::shutdownNow);
         return new NodeExecutors(timer, steps, workers);
     }

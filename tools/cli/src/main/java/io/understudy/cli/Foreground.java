@@ -4,6 +4,7 @@ import io.understudy.cli.hostname.OwnName;
 import io.understudy.cluster.log.LogSanitizer;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.host.log.QueuedHandler;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.health.HealthEndpoint;
 import io.understudy.part.health.MonitoredService;
 import java.io.Closeable;
@@ -50,7 +51,7 @@ public final class Foreground {
             CountDownLatch asked = new CountDownLatch(1);
             CompletableFuture<Integer> ended = new CompletableFuture<>();
             Runtime.getRuntime()
-                    .addShutdownHook(new Thread(() -> end(asked, ended), name + "-end"));
+                    .addShutdownHook(Threads.create(name + "-end", () -> end(asked, ended)));
             console.say(name + ".ready", config);
             asked.await();
             int status = close(running, name);

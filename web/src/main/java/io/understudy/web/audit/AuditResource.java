@@ -2,8 +2,8 @@ package io.understudy.web.audit;
 
 import io.understudy.access.api.AuditLog;
 import io.understudy.access.audit.model.AuditSearch;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;

@@ -1,7 +1,7 @@
 package io.understudy.web.audit;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.json.Json;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Objects;
@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
 
 /** Has the record of a change name only the fields that differ. */
 public final class RecordedChange {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private RecordedChange() {}
 
@@ -39,7 +37,7 @@ public final class RecordedChange {
                 one == null
                         ? new TreeMap<>()
                         : new TreeMap<>(
-                                JSON.convertValue(
+                                Json.STRICT.convertValue(
                                         one, new TypeReference<Map<String, Object>>() {}));
         all.values().removeIf(Objects::isNull);
         all.remove("version");

@@ -1,6 +1,5 @@
 package io.understudy.web.backup;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
@@ -11,6 +10,7 @@ import io.understudy.node.backup.ClusterBackups.BackupScheduleChange;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.problem.Malformed;

@@ -1,10 +1,10 @@
 package io.understudy.web.backup;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.backup.ClusterBackupProvider;
 import io.understudy.node.backup.ClusterBackups;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;

@@ -2,14 +2,14 @@ package io.understudy.web.configuration;
 
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.core.text.Messages;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ApplyView;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.FormerConfiguration;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;

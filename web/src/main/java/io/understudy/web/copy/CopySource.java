@@ -1,9 +1,9 @@
 package io.understudy.web.copy;
 
 import io.understudy.batch.control.CopyControl;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;

@@ -2,8 +2,8 @@ package io.understudy.web.copy;
 
 import io.understudy.batch.control.CopyRequest;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.problem.Malformed;
 import java.util.Arrays;
 import java.util.List;

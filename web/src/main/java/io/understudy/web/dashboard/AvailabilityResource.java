@@ -1,9 +1,9 @@
 package io.understudy.web.dashboard;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.AvailabilityView;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.part.CsvExport;
 import io.understudy.web.problem.Malformed;

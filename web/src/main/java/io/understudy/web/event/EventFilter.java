@@ -2,10 +2,10 @@ package io.understudy.web.event;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.recovery.EventCode;
-import io.understudy.core.text.Messages;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.EventView;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import io.understudy.web.problem.Malformed;
 import java.time.DateTimeException;
 import java.time.Instant;

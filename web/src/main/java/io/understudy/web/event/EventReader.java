@@ -1,7 +1,7 @@
 package io.understudy.web.event;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.view.EventView;
+import io.understudy.json.Json;
 import io.understudy.node.face.Events;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
@@ -27,7 +27,6 @@ final class EventReader implements EventWaiters.Waiter, WriteListener, AsyncList
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final int BATCH = 50;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final Events log;
     private final EventFilter filter;
@@ -107,7 +106,9 @@ final class EventReader implements EventWaiters.Waiter, WriteListener, AsyncList
         for (EventView event : fresh) {
             last = event.number();
             if (filter.passes(event)) {
-                line(bytes, "id: " + last + "\ndata: " + MAPPER.writeValueAsString(event) + "\n");
+                line(
+                        bytes,
+                        "id: " + last + "\ndata: " + Json.STRICT.writeValueAsString(event) + "\n");
             }
         }
         if (bytes.size() == 0 && silent) {

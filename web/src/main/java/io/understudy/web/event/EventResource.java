@@ -1,9 +1,9 @@
 package io.understudy.web.event;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.EventView;
 import io.understudy.node.face.Events;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;

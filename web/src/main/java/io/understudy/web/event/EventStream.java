@@ -1,10 +1,10 @@
 package io.understudy.web.event;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.core.text.Phrase;
+import io.understudy.json.Json;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.Events;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.problem.ProblemDetails;
@@ -34,7 +34,6 @@ public class EventStream extends HttpServlet {
     public static final String PATH = "/api/v1/events/stream";
 
     private static final long serialVersionUID = 1L;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     @Inject private transient NodeSource source;
     @Inject private transient AccessGate gate;
@@ -102,6 +101,6 @@ public class EventStream extends HttpServlet {
         response.setStatus(problem.status());
         response.setContentType(ProblemDetails.MEDIA_TYPE);
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
-        response.getOutputStream().write(MAPPER.writeValueAsBytes(problem));
+        response.getOutputStream().write(Json.STRICT.writeValueAsBytes(problem));
     }
 }

@@ -1,11 +1,11 @@
 package io.understudy.web.group;
 
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.GroupTree;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ShapeView;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;

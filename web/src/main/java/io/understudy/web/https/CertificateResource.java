@@ -1,11 +1,11 @@
 package io.understudy.web.https;
 
 import io.understudy.access.api.Certificates;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CertificateView;
 import io.understudy.core.view.InstalledView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Asked;
 import io.understudy.web.security.Needs;

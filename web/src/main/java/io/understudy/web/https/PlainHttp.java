@@ -1,9 +1,9 @@
 package io.understudy.web.https;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.ConsoleHttps;
+import io.understudy.json.Json;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.text.Phrase;
 import io.understudy.web.problem.ProblemDetails;
 import io.understudy.web.security.Asked;
 import jakarta.enterprise.inject.Instance;
@@ -33,7 +33,6 @@ public class PlainHttp extends HttpFilter {
                             + "|/api/v1/instances/[^/]+/(active|standby|relogin)");
 
     private static final long serialVersionUID = 1L;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     @Inject private transient Instance<ConsoleHttps> found;
 
@@ -64,6 +63,6 @@ public class PlainHttp extends HttpFilter {
                         request);
         response.setStatus(problem.status());
         response.setContentType(ProblemDetails.MEDIA_TYPE);
-        response.getOutputStream().write(MAPPER.writeValueAsBytes(problem));
+        response.getOutputStream().write(Json.STRICT.writeValueAsBytes(problem));
     }
 }

@@ -1,11 +1,11 @@
 package io.understudy.web.instance;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.DecisionsView;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.PromotableView;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;

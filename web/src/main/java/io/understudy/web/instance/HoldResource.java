@@ -1,9 +1,9 @@
 package io.understudy.web.instance;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.DurationText;
 import io.understudy.node.face.HoldOrder;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;

@@ -2,13 +2,13 @@ package io.understudy.web.instance;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.recovery.OperatorAction;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.OperationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.OperatorCommand;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Status;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;

@@ -1,10 +1,10 @@
 package io.understudy.web.instance;
 
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ServiceLogView;
 import io.understudy.node.face.ServiceRequest;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;

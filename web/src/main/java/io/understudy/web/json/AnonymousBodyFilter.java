@@ -1,8 +1,8 @@
 package io.understudy.web.json;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.core.text.Phrase;
+import io.understudy.json.Json;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.text.Phrase;
 import io.understudy.web.problem.ProblemDetails;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.FilterChain;
@@ -34,7 +34,6 @@ public final class AnonymousBodyFilter extends HttpFilter {
 
     private static final int MAX_PENDING = 1000;
     private static final long serialVersionUID = 1L;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final transient Predicate<HttpServletRequest> authenticated;
     private final Semaphore pending = new Semaphore(MAX_PENDING);
@@ -107,7 +106,8 @@ public final class AnonymousBodyFilter extends HttpFilter {
             HttpServletRequest request, HttpServletResponse response, ErrorCode code, Phrase detail)
             throws IOException {
         byte[] problem =
-                MAPPER.writeValueAsBytes(ProblemDetails.of(code, detail, code.next(), request));
+                Json.STRICT.writeValueAsBytes(
+                        ProblemDetails.of(code, detail, code.next(), request));
         response.setStatus(code.status());
         response.setHeader("Connection", "close");
         response.setContentType(ProblemDetails.MEDIA_TYPE);

@@ -1,7 +1,7 @@
 package io.understudy.web.json;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.text.Phrase;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;

@@ -1,6 +1,6 @@
 package io.understudy.web.json;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.ClientErrorException;

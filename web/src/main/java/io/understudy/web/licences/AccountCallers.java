@@ -2,12 +2,12 @@ package io.understudy.web.licences;
 
 import io.understudy.access.account.model.Identity;
 import io.understudy.access.api.AuthenticatedUser;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.licences.account.AccountCaller;
 import io.understudy.ejb.licences.account.AccountRoleService;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
+import io.understudy.text.Phrase;
 import io.understudy.web.security.Caller;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,5 @@
 package io.understudy.web.licences;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.licences.server.InvitationRequest;
 import io.understudy.ejb.licences.server.LicenceServer;
 import io.understudy.ejb.licences.server.LicenceServerService;
@@ -16,6 +15,7 @@ import io.understudy.licences.view.LicenceFile;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.json.TakesFile;

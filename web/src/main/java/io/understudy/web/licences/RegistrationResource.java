@@ -1,12 +1,12 @@
 package io.understudy.web.licences;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.licences.registration.ListedRegistrations;
 import io.understudy.ejb.licences.registration.RegistrationFilter;
 import io.understudy.ejb.licences.registration.RegistrationService;
 import io.understudy.ejb.licences.registration.RemovedRegistration;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
+import io.understudy.text.Phrase;
 import io.understudy.web.part.PageSize;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;

@@ -1,11 +1,11 @@
 package io.understudy.web.member;
 
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.StopPlan;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.RemovalView;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.node.StopRequest;
 import io.understudy.web.problem.Malformed;

@@ -1,8 +1,8 @@
 package io.understudy.web.member;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.WitnessView;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;

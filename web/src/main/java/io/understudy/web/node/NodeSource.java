@@ -2,7 +2,6 @@ package io.understudy.web.node;
 
 import io.understudy.access.api.AccessServices;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ClusterView;
 import io.understudy.ejb.RunningNode;
 import io.understudy.node.face.ErrorCode;
@@ -10,6 +9,7 @@ import io.understudy.node.face.Events;
 import io.understudy.node.face.Node;
 import io.understudy.node.face.Readiness;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;

@@ -1,12 +1,12 @@
 package io.understudy.web.notice;
 
 import io.understudy.alerts.api.Alerts;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.NoticesView;
 import io.understudy.core.view.NoticesView.Trial;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;

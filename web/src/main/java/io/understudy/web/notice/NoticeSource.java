@@ -1,10 +1,10 @@
 package io.understudy.web.notice;
 
 import io.understudy.alerts.api.Alerts;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.ConsoleNotices;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;

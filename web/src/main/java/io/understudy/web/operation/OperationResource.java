@@ -1,9 +1,9 @@
 package io.understudy.web.operation;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.OperationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.security.Needs;
 import io.understudy.web.text.Texts;

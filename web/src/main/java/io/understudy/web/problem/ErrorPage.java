@@ -1,8 +1,8 @@
 package io.understudy.web.problem;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.core.text.Phrase;
+import io.understudy.json.Json;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.text.Phrase;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -19,8 +19,6 @@ import java.nio.charset.StandardCharsets;
 public class ErrorPage extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
-
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response)
@@ -40,7 +38,7 @@ public class ErrorPage extends HttpServlet {
         response.setStatus(code.status());
         response.setContentType(ProblemDetails.MEDIA_TYPE);
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
-        response.getOutputStream().write(MAPPER.writeValueAsBytes(problem));
+        response.getOutputStream().write(Json.STRICT.writeValueAsBytes(problem));
     }
 
     private static ErrorCode codeOf(int status) {

@@ -1,8 +1,8 @@
 package io.understudy.web.problem;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 
 /** Reads parameters strictly: what is out of range is refused, not bent. */
 public final class Malformed {

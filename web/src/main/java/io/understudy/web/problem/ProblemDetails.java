@@ -2,8 +2,8 @@ package io.understudy.web.problem;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.text.Phrase;
 import io.understudy.web.text.Texts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.understudy.web.problem;
 
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Heard;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.management.ManagementErrors;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Heard;
+import io.understudy.text.Phrase;
 import jakarta.ejb.EJBException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Context;

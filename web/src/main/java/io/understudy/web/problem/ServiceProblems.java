@@ -1,10 +1,10 @@
 package io.understudy.web.problem;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.SheetFault;
+import io.understudy.text.Phrase;
 
 /** Gives the refusals of service beans and daemons their translated texts. */
 public final class ServiceProblems {

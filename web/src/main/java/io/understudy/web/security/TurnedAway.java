@@ -1,7 +1,7 @@
 package io.understudy.web.security;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.text.Phrase;
 import io.understudy.web.problem.ProblemDetails;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.understudy.web.services;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.services.ServiceManagement;
 import io.understudy.ejb.services.ServiceManagement.ChangeOptions;
 import io.understudy.ejb.services.ServiceManagement.EnableRequest;
@@ -12,6 +11,7 @@ import io.understudy.ejb.services.SettingsView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;

@@ -1,10 +1,10 @@
 package io.understudy.web.services;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.ConsoleServices;
 import io.understudy.ejb.services.ServiceManagement;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package io.understudy.web.store;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.POST;

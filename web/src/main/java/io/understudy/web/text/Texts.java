@@ -1,7 +1,7 @@
 package io.understudy.web.text;
 
-import io.understudy.core.text.Heard;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Heard;
+import io.understudy.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;

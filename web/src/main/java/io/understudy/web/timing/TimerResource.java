@@ -1,8 +1,8 @@
 package io.understudy.web.timing;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timer;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;

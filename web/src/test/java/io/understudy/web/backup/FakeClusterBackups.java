@@ -2,7 +2,6 @@ package io.understudy.web.backup;
 
 import io.understudy.cluster.backup.Passphrase;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
@@ -16,6 +15,7 @@ import io.understudy.node.backup.ClusterBackups.BackupScheduleChange;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -29,7 +29,7 @@ class OneWordTest {
 
     private static final List<String> DIRECTORIES =
             List.of(
-                    "ha/core/src/main/resources/io/understudy/core/text",
+                    "lib/text/src/main/resources/io/understudy/text",
                     "tools/cli/src/main/resources/io/understudy/cli/text",
                     "web/src/main/resources/io/understudy/web");
 

@@ -1,11 +1,11 @@
 package io.understudy.web.https;
 
 import io.understudy.access.api.Certificates;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CertificateView;
 import io.understudy.core.view.InstalledView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,5 @@
 package io.understudy.web.node;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.SplitReport;
 import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitReport.SplitOutcome;
@@ -12,6 +11,7 @@ import io.understudy.core.view.SplitsView.SplitSummary;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Splits;
+import io.understudy.text.Phrase;
 import java.util.List;
 
 /** One split, until it is dropped. */

@@ -3,9 +3,9 @@ package io.understudy.web.node;
 import io.understudy.access.api.AuditLog;
 import io.understudy.access.audit.model.AuditRecord;
 import io.understudy.access.audit.model.AuditSearch;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

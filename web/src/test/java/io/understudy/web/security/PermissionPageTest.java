@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.access.role.Grant;
 import io.understudy.access.role.Permissions;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

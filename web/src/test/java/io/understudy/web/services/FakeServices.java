@@ -1,8 +1,6 @@
 package io.understudy.web.services;
 
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Messages;
-import io.understudy.core.text.Phrase;
 import io.understudy.ejb.services.ServiceManagement;
 import io.understudy.ejb.services.ServiceType;
 import io.understudy.ejb.services.ServiceView;
@@ -14,6 +12,8 @@ import io.understudy.ejb.services.SettingsView.SettingField;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
 import io.understudy.batch.engine.sql.Sql;
 import io.understudy.core.copy.HostFacts;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;

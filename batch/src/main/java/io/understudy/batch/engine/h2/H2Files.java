@@ -3,13 +3,12 @@ package io.understudy.batch.engine.h2;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.Beside;
 import io.understudy.batch.engine.EngineException;
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.sql.Connection;
@@ -144,8 +143,7 @@ record H2Files(Path directory, String name) {
     }
 
     private static void replace(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        DurableFile.syncDirectory(to.getParent());
+        DurableFile.rename(from, to);
     }
 
     private static boolean same(Path one, Path other) throws IOException {

@@ -4,7 +4,7 @@ import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
 import io.understudy.batch.engine.program.Scratch;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;

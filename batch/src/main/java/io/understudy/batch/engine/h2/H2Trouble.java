@@ -2,7 +2,7 @@ package io.understudy.batch.engine.h2;
 
 import io.understudy.batch.engine.EngineException;
 import io.understudy.core.copy.ClientFit;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -11,10 +11,10 @@ import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.Dump;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
-import io.understudy.batch.engine.program.ProgramPlaces;
 import io.understudy.batch.engine.sql.Sql;
 import io.understudy.core.copy.HostFacts;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.process.ProgramSearch;
+import io.understudy.text.Phrase;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,15 +32,15 @@ public final class MariaCopyEngine implements CopyEngine {
 
     private static final int LONGEST_NAME = 64;
 
-    private final ProgramPlaces places;
+    private final ProgramSearch places;
 
     /** Uses the client programs of this host. */
     public MariaCopyEngine() {
-        this(ProgramPlaces.ofPath());
+        this(ProgramSearch.ofPath());
     }
 
     /** Uses the client programs found there. */
-    public MariaCopyEngine(ProgramPlaces places) {
+    public MariaCopyEngine(ProgramSearch places) {
         this.places = places;
     }
 

@@ -6,7 +6,7 @@ import io.understudy.batch.engine.LoadingDump;
 import io.understudy.batch.engine.mariadb.Definition.Kind;
 import io.understudy.batch.engine.program.ClientProgram;
 import io.understudy.batch.engine.program.Scratch;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -5,7 +5,7 @@ import static io.understudy.batch.engine.sql.Sql.rows;
 
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.sql.Sql;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

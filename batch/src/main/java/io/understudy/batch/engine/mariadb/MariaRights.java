@@ -6,7 +6,7 @@ import static io.understudy.batch.engine.sql.Sql.column;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.Beside;
 import io.understudy.batch.engine.EngineException;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

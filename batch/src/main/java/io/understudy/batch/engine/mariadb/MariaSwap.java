@@ -7,7 +7,7 @@ import static io.understudy.batch.engine.sql.Sql.execute;
 import io.understudy.batch.engine.Beside;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.mariadb.Definition.Kind;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

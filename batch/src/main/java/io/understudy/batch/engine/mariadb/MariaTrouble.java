@@ -2,7 +2,7 @@ package io.understudy.batch.engine.mariadb;
 
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.EngineException;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.sql.SQLException;
 import java.util.Optional;
 

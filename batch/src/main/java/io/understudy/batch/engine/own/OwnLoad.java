@@ -2,8 +2,8 @@ package io.understudy.batch.engine.own;
 
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,8 +1,9 @@
 package io.understudy.batch.engine.own;
 
 import io.understudy.batch.engine.EngineException;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.DatabaseException;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,8 +48,7 @@ final class Piped<T> implements AutoCloseable {
                                 return work.run();
                             }
                         });
-        this.thread = new Thread(task, "understudy-copy-" + database);
-        thread.setDaemon(true);
+        this.thread = Threads.create("understudy-copy-" + database, task);
         thread.start();
     }
 

@@ -2,8 +2,8 @@ package io.understudy.batch.engine.own;
 
 import io.understudy.batch.engine.Dump;
 import io.understudy.batch.engine.EngineException;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.DatabaseException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -2,8 +2,8 @@ package io.understudy.batch.engine.own;
 
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.CopyKeeper;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PipedInputStream;

@@ -1,11 +1,10 @@
 package io.understudy.batch.engine.own;
 
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,8 +58,7 @@ final class Shelf {
 
     /** Gives a copy another name, in one step, in place of what had it. */
     void rename(String from, String to) throws IOException {
-        Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.syncDirectory(directory);
+        DurableFile.rename(path(from), path(to));
     }
 
     /** Takes a name away, and what no name leads to any more. */
@@ -91,8 +89,7 @@ final class Shelf {
         Path fresh = directory.resolve(".new");
         Files.deleteIfExists(fresh);
         Files.createSymbolicLink(fresh, target);
-        Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.syncDirectory(directory);
+        DurableFile.rename(fresh, link);
     }
 
     private List<Path> numbered() throws IOException {

@@ -4,7 +4,7 @@ import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.Beside;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.EngineException;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;

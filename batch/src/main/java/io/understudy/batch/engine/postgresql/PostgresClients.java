@@ -3,10 +3,10 @@ package io.understudy.batch.engine.postgresql;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.program.ClientProgram;
-import io.understudy.batch.engine.program.ProgramPlaces;
 import io.understudy.batch.engine.program.Scratch;
 import io.understudy.core.copy.ClientFit;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.process.ProgramSearch;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,9 +23,9 @@ final class PostgresClients {
     private static final Pattern VERSION = Pattern.compile("\\) ([0-9]{1,4})");
     private static final Duration ASKED = Duration.ofMinutes(1);
 
-    private final ProgramPlaces places;
+    private final ProgramSearch places;
 
-    PostgresClients(ProgramPlaces places) {
+    PostgresClients(ProgramSearch places) {
         this.places = places;
     }
 

@@ -6,10 +6,10 @@ import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.Dump;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.LoadingDump;
-import io.understudy.batch.engine.program.ProgramPlaces;
 import io.understudy.batch.engine.sql.Sql;
 import io.understudy.core.copy.HostFacts;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.process.ProgramSearch;
+import io.understudy.text.Phrase;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,11 +50,11 @@ public final class PostgresCopyEngine implements CopyEngine {
 
     /** Uses the client programs of this host, Debian's first. */
     public PostgresCopyEngine() {
-        this(ProgramPlaces.ofHost(Path.of("/usr/lib/postgresql")));
+        this(ProgramSearch.ofHost(Path.of("/usr/lib/postgresql")));
     }
 
     /** Uses the client programs found there. */
-    public PostgresCopyEngine(ProgramPlaces places) {
+    public PostgresCopyEngine(ProgramSearch places) {
         this.clients = new PostgresClients(places);
     }
 

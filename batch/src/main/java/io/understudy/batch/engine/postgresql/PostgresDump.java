@@ -6,7 +6,8 @@ import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.program.ClientProgram;
 import io.understudy.batch.engine.program.Scratch;
 import io.understudy.batch.engine.sql.Sql;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -113,9 +114,7 @@ final class PostgresDump implements Dump {
             throw PostgresTrouble.of(
                     access, WHAT, PROGRAM, access.database(), String.valueOf(e.getMessage()));
         }
-        Thread counter = new Thread(rows, "understudy-rows-" + access.database());
-        counter.setDaemon(true);
-        counter.start();
+        Threads.start("understudy-rows-" + access.database(), rows);
         content = output;
     }
 

@@ -3,7 +3,7 @@ package io.understudy.batch.engine.postgresql;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.EngineException;
 import io.understudy.batch.engine.sql.SqlWork;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,7 +1,8 @@
 package io.understudy.batch.engine.program;
 
 import io.understudy.batch.engine.EngineException;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.process.ProgramSearch;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -36,7 +37,7 @@ public final class ClientProgram implements AutoCloseable {
     private static final String AT_ONCE = "262144";
 
     private static final Optional<Path> STDBUF =
-            ProgramPlaces.ofPath().all("stdbuf").stream().findFirst();
+            ProgramSearch.ofPath().all("stdbuf").stream().findFirst();
 
     private static final AtomicInteger SCRIPTS = new AtomicInteger();
 

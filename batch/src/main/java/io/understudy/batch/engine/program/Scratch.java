@@ -1,8 +1,8 @@
 package io.understudy.batch.engine.program;
 
 import io.understudy.batch.engine.EngineException;
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.batch.engine.EngineException;
-import io.understudy.batch.engine.program.ProgramPlaces;
 import io.understudy.batch.engine.program.Scratch;
+import io.understudy.os.process.ProgramSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class PostgresClientsTest {
         program("18", "18beta1");
         PostgresClients clients =
                 new PostgresClients(
-                        new ProgramPlaces(
+                        new ProgramSearch(
                                 List.of(
                                         directory.resolve("18"),
                                         directory.resolve("17"),
@@ -49,7 +49,7 @@ class PostgresClientsTest {
         Files.copy(seventeen, seventeen.resolveSibling("pg_restore"));
         seventeen.resolveSibling("pg_restore").toFile().setExecutable(true);
         PostgresClients clients =
-                new PostgresClients(new ProgramPlaces(List.of(directory.resolve("17"))));
+                new PostgresClients(new ProgramSearch(List.of(directory.resolve("17"))));
         try (Scratch scratch = Scratch.in(directory.resolve("scratch"))) {
             assertEquals(seventeen, clients.program("pg_dump", 15, scratch));
             clients.program("pg_restore", 17, scratch);

@@ -1,12 +1,12 @@
 package io.understudy.batch.engine.server;
 
 import io.understudy.batch.engine.Access;
-import io.understudy.host.process.Account;
 import io.understudy.host.process.Child;
-import io.understudy.host.process.CommandResult;
 import io.understudy.host.process.Enclosure;
 import io.understudy.host.process.Launch;
 import io.understudy.host.process.Spawner;
+import io.understudy.os.process.Account;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,7 +2,7 @@ package io.understudy.batch.engine.server;
 
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.CopyEngine;
-import io.understudy.batch.engine.program.ProgramPlaces;
+import io.understudy.os.process.ProgramSearch;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -20,7 +20,7 @@ public interface RealEngine extends AutoCloseable {
     CopyEngine engine();
 
     /** Returns the engine with other places for its programs; empty if it needs none. */
-    Optional<CopyEngine> engine(ProgramPlaces programs);
+    Optional<CopyEngine> engine(ProgramSearch programs);
 
     /** Makes an empty database and its user. */
     void create(String database) throws Exception;

@@ -3,7 +3,7 @@ package io.understudy.batch.engine.server;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.h2.H2CopyEngine;
-import io.understudy.batch.engine.program.ProgramPlaces;
+import io.understudy.os.process.ProgramSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public final class RealH2 implements RealEngine {
     }
 
     @Override
-    public Optional<CopyEngine> engine(ProgramPlaces programs) {
+    public Optional<CopyEngine> engine(ProgramSearch programs) {
         return Optional.empty();
     }
 

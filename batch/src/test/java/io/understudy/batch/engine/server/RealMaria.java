@@ -3,7 +3,7 @@ package io.understudy.batch.engine.server;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.mariadb.MariaCopyEngine;
-import io.understudy.batch.engine.program.ProgramPlaces;
+import io.understudy.os.process.ProgramSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class RealMaria implements RealEngine {
     }
 
     @Override
-    public Optional<CopyEngine> engine(ProgramPlaces programs) {
+    public Optional<CopyEngine> engine(ProgramSearch programs) {
         return Optional.of(new MariaCopyEngine(programs));
     }
 

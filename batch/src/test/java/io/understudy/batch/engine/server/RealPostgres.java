@@ -3,7 +3,7 @@ package io.understudy.batch.engine.server;
 import io.understudy.batch.engine.Access;
 import io.understudy.batch.engine.CopyEngine;
 import io.understudy.batch.engine.postgresql.PostgresCopyEngine;
-import io.understudy.batch.engine.program.ProgramPlaces;
+import io.understudy.os.process.ProgramSearch;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ public final class RealPostgres implements RealEngine {
     private final Path scratch;
 
     public RealPostgres() throws Exception {
-        List<Path> programs = ProgramPlaces.ofHost(Path.of("/usr/lib/postgresql")).all("postgres");
+        List<Path> programs = ProgramSearch.ofHost(Path.of("/usr/lib/postgresql")).all("postgres");
         Assumptions.assumeFalse(programs.isEmpty(), "there is no PostgreSQL server");
         Path bin = programs.get(programs.size() - 1).getParent();
         daemon = new Daemon("postgres");
@@ -63,7 +63,7 @@ public final class RealPostgres implements RealEngine {
     }
 
     @Override
-    public Optional<CopyEngine> engine(ProgramPlaces programs) {
+    public Optional<CopyEngine> engine(ProgramSearch programs) {
         return Optional.of(new PostgresCopyEngine(programs));
     }
 

@@ -2,10 +2,10 @@ package io.understudy.access.account;
 
 import io.understudy.access.account.model.AccountRegistry;
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.understudy.access.account;
 
 import io.understudy.access.account.model.PasswordPolicy;
 import io.understudy.access.account.model.StoredPassword;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;

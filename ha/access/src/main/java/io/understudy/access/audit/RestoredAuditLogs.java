@@ -2,7 +2,7 @@ package io.understudy.access.audit;
 
 import io.understudy.access.audit.model.AuditRecord;
 import io.understudy.access.audit.model.AuditSearch;
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

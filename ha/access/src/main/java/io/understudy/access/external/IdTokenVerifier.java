@@ -1,7 +1,6 @@
 package io.understudy.access.external;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -16,9 +15,10 @@ import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.understudy.access.account.model.ProviderSettings;
-import io.understudy.core.text.Phrase;
+import io.understudy.json.Json;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,8 +44,6 @@ record IdTokenVerifier(ProviderSettings settings, PendingLogin login, boolean en
                     JWSAlgorithm.ES256,
                     JWSAlgorithm.ES384,
                     JWSAlgorithm.ES512);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * Returns the claims of a valid token.
@@ -80,7 +78,7 @@ record IdTokenVerifier(ProviderSettings settings, PendingLogin login, boolean en
                             null);
             // Times are left to checkTimes, which tells a wrong clock from an expired token.
             validator.setMaxClockSkew(Integer.MAX_VALUE);
-            return JSON.valueToTree(
+            return Json.STRICT.valueToTree(
                     validator
                             .validate(SignedJWT.parse(token), new Nonce(login.nonce()))
                             .toJSONObject());

@@ -1,9 +1,9 @@
 package io.understudy.access.external;
 
 import io.understudy.access.account.model.ProviderSettings;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 
 /** The two kinds of failure of an OpenID Connect login. */
 final class OidcErrors {

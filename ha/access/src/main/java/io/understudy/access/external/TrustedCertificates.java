@@ -1,9 +1,9 @@
 package io.understudy.access.external;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.pki.X509Certificates;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

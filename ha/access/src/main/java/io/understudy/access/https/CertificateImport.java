@@ -1,10 +1,10 @@
 package io.understudy.access.https;
 
 import io.understudy.access.api.Certificates;
-import io.understudy.core.text.Phrase;
 import io.understudy.pki.Pem;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.PrivateKeyDecryptor;
+import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.understudy.access.https;
 
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import io.understudy.pki.Pem;
 import io.understudy.pki.X509Certificates;
 import java.io.ByteArrayInputStream;
@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
@@ -19,7 +18,6 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,7 +64,7 @@ final class HttpsFiles {
      */
     void own(Optional<byte[]> pem) throws IOException {
         Path fresh = directory.resolve("own.new");
-        clear(fresh);
+        DurableFile.removeTree(fresh);
         if (pem.isPresent()) {
             Files.createDirectories(directory);
             Files.createDirectory(fresh, CLOSED);
@@ -74,24 +72,14 @@ final class HttpsFiles {
         }
         if (Files.exists(own())) {
             Path before = directory.resolve("own.before");
-            clear(before);
-            Files.move(own(), before, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.removeTree(before);
+            DurableFile.swap(own(), before);
         }
         if (pem.isPresent()) {
-            Files.move(fresh, own(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.swap(fresh, own());
         }
         if (Files.isDirectory(directory)) {
             DurableFile.syncDirectory(directory);
-        }
-    }
-
-    private static void clear(Path old) throws IOException {
-        if (Files.exists(old)) {
-            try (Stream<Path> all = Files.walk(old)) {
-                for (Path one : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(one);
-                }
-            }
         }
     }
 

@@ -8,9 +8,9 @@ import io.understudy.core.https.ConsoleNames;
 import io.understudy.core.https.Validity;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.thread.CommonBeat;
-import io.understudy.host.thread.Pools;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.WorkLock;
+import io.understudy.os.threads.Threads;
 import io.understudy.pki.PrivateKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -61,8 +60,7 @@ public final class HttpsSupervisor implements AutoCloseable {
     private final WorkLock lock;
     private final SharedAuthority shared;
     private final HttpsFiles files;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-https"));
+    private final ScheduledExecutorService thread = Threads.scheduler("understudy-https");
     private final HttpsCertificateService service;
     private final CountDownLatch ended = new CountDownLatch(1);
     private List<String> names;

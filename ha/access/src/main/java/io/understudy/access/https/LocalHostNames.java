@@ -1,6 +1,7 @@
 package io.understudy.access.https;
 
 import io.understudy.core.https.ConsoleNames;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -31,9 +32,7 @@ final class LocalHostNames {
         }
         FutureTask<String> answer =
                 new FutureTask<>(() -> InetAddress.getByName(address).getCanonicalHostName());
-        Thread thread = new Thread(answer, "understudy-own-name");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("understudy-own-name", answer);
         try {
             names.add(answer.get(limit.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException e) {

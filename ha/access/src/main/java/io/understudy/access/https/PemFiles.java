@@ -1,9 +1,9 @@
 package io.understudy.access.https;
 
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.core.text.ShellWord;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.X509Certificates;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

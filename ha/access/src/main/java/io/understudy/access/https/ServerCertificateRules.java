@@ -2,7 +2,7 @@ package io.understudy.access.https;
 
 import io.understudy.core.https.CertificateNames;
 import io.understudy.core.https.Validity;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;

@@ -1,6 +1,6 @@
 package io.understudy.access.https;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 
 /** A certificate or key cannot be used. The reason is translated for whoever installs it. */

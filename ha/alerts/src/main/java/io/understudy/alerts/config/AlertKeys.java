@@ -15,7 +15,7 @@ import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.config.parse.Section;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

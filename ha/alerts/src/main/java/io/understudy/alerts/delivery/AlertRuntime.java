@@ -10,13 +10,13 @@ import io.understudy.alerts.rule.NotificationText;
 import io.understudy.cluster.peer.ClusterCipher;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
 import io.understudy.host.thread.Coalesced;
 import io.understudy.host.thread.CommonBeat;
-import io.understudy.host.thread.Pools;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -54,10 +53,8 @@ public final class AlertRuntime implements AutoCloseable {
 
     private final NodeAccess node;
     private final Path file;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-notices"));
-    private final ScheduledExecutorService files =
-            Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-notices-file"));
+    private final ScheduledExecutorService thread = Threads.scheduler("understudy-notices");
+    private final ScheduledExecutorService files = Threads.scheduler("understudy-notices-file");
     private final ExecutorService firstAttempts = DeliveryPool.firstAttempts();
     private final ExecutorService retries = DeliveryPool.retries();
     private final AtomicBoolean happened = new AtomicBoolean();

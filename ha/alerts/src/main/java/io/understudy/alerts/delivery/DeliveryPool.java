@@ -4,19 +4,17 @@ import io.understudy.alerts.config.AlertDestination;
 import io.understudy.alerts.config.AlertDestination.Channel;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.cluster.trouble.Trouble;
-import io.understudy.core.text.Phrase;
-import io.understudy.core.text.SingleLine;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
+import io.understudy.text.SingleLine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -72,14 +70,7 @@ final class DeliveryPool {
     }
 
     private static ExecutorService pool(String name, int size) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(
-                        size,
-                        size,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(WAITING),
-                        Pools.named(name));
+        ThreadPoolExecutor pool = Threads.pool(name, size, WAITING);
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -2,8 +2,8 @@ package io.understudy.alerts.rule;
 
 import io.understudy.core.move.MoveKind;
 import io.understudy.core.state.Gravity;
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.EventView;
+import io.understudy.text.Messages;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.HashMap;

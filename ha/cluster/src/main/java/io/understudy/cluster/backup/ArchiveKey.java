@@ -1,7 +1,7 @@
 package io.understudy.cluster.backup;
 
 import io.understudy.cluster.tls.NativeCrypto;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

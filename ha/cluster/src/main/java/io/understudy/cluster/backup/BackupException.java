@@ -3,8 +3,8 @@ package io.understudy.cluster.backup;
 import io.understudy.cluster.trouble.SystemError;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.cluster.witness.ProductVersion;
-import io.understudy.core.text.Phrase;
-import io.understudy.core.text.SingleLine;
+import io.understudy.text.Phrase;
+import io.understudy.text.SingleLine;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -6,7 +6,7 @@ import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.peer.VersionSkew;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

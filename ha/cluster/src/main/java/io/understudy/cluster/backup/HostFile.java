@@ -1,6 +1,6 @@
 package io.understudy.cluster.backup;
 
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

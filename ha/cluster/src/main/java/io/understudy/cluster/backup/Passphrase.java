@@ -1,7 +1,7 @@
 package io.understudy.cluster.backup;
 
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.text.Normalizer;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.understudy.cluster.backup;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.parse.Lookalikes;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.understudy.cluster.casting;
 
 import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 
 /** Access to the configured arbiter and to the gateway. */

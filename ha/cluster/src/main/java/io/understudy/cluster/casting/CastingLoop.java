@@ -1,7 +1,6 @@
 package io.understudy.cluster.casting;
 
 import io.understudy.cluster.member.Peering;
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
@@ -24,8 +23,9 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.recovery.Event;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
+import io.understudy.os.threads.Loop;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.understudy.cluster.casting;
 import io.understudy.core.casting.CastingRecord;
 import io.understudy.core.casting.CastingStatus;
 import io.understudy.core.config.node.ArbiterSettings;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

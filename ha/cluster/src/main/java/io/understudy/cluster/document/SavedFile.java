@@ -5,7 +5,7 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;

@@ -13,7 +13,7 @@ import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

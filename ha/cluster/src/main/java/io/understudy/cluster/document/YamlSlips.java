@@ -3,7 +3,7 @@ package io.understudy.cluster.document;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

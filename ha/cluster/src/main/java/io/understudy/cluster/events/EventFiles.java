@@ -1,8 +1,8 @@
 package io.understudy.cluster.events;
 
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.view.EventView;
+import io.understudy.os.files.DurableFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

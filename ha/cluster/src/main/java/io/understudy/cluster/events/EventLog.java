@@ -1,7 +1,6 @@
 package io.understudy.cluster.events;
 
 import io.understudy.cluster.events.EventCatchUp.Outcome;
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.register.RegisterConflict;
@@ -11,6 +10,7 @@ import io.understudy.cluster.register.Suffrage;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
+import io.understudy.os.threads.Loop;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;

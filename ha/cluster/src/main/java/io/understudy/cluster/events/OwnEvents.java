@@ -1,9 +1,9 @@
 package io.understudy.cluster.events;
 
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.register.SharedValue;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
+import io.understudy.os.threads.Loop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;

@@ -2,8 +2,8 @@ package io.understudy.cluster.events;
 
 import io.understudy.cluster.register.RestoredRegister;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.EventView;
+import io.understudy.text.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

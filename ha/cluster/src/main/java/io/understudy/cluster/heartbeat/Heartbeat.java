@@ -11,6 +11,7 @@ import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.peer.VersionSkew;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -119,8 +120,7 @@ public final class Heartbeat implements AutoCloseable {
             }
         }
         this.members = node.members();
-        this.thread = new Thread(this::run, "understudy-heartbeat-" + node.name());
-        thread.setDaemon(true);
+        this.thread = Threads.create("understudy-heartbeat-" + node.name(), this::run);
         thread.setPriority(Thread.MAX_PRIORITY);
     }
 

@@ -1,6 +1,5 @@
 package io.understudy.cluster.heartbeat;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.trouble.SystemError;
@@ -10,6 +9,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.Loss;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.time.Moment;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -107,14 +106,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
         this.limit = limit;
         this.nanoTime = nanoTime;
         this.losses = new Losses(nanoTime);
-        this.threads =
-                new ThreadPoolExecutor(
-                        0,
-                        THREADS,
-                        10,
-                        TimeUnit.SECONDS,
-                        new SynchronousQueue<>(),
-                        new NamedThreads("understudy-proof-" + node.name()));
+        this.threads = Threads.unqueued("understudy-proof-" + node.name(), THREADS);
         // Learned now, so that the first proof does not wait for it.
         SystemError.CONNECTION_REFUSED.text();
         // No handshake may lie between a loss and its proof.

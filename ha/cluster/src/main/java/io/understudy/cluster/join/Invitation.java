@@ -6,12 +6,12 @@ import io.understudy.cluster.join.JoinLine.Done;
 import io.understudy.cluster.join.JoinLine.Offer;
 import io.understudy.cluster.join.JoinLine.Place;
 import io.understudy.cluster.join.JoinLine.Welcome;
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.join.JoinCode;
 import io.understudy.core.join.OpenSeat;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -46,8 +45,7 @@ public final class Invitation implements AutoCloseable {
     private static final long PAUSE_MILLIS = 500;
     private static final int BACKLOG = 8;
 
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreads("understudy-invitation"));
+    private final ScheduledExecutorService timer = Threads.scheduler("understudy-invitation");
     private final ServerSocket door;
     private final String cluster;
     private final String secret;

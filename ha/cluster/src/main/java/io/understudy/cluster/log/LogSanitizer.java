@@ -1,6 +1,6 @@
 package io.understudy.cluster.log;
 
-import io.understudy.core.text.SingleLine;
+import io.understudy.text.SingleLine;
 import java.util.function.LongSupplier;
 import java.util.logging.Filter;
 import java.util.logging.Formatter;

@@ -1,7 +1,7 @@
 package io.understudy.cluster.log;
 
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -9,6 +9,7 @@ import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
+import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -197,7 +198,7 @@ public final class Admission {
                                 () ->
                                         EarlierMember.answers(
                                                 member.address(), node.peerPort(), LIMIT),
-                                look -> new Thread(look, "understudy-admission").start()));
+                                look -> Threads.start("understudy-admission", look)));
             }
         }
         return looks.keySet().stream().filter(member -> looks.get(member).join()).toList();

@@ -5,7 +5,7 @@ import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.VersionSkew;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

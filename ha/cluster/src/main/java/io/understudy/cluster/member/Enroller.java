@@ -1,6 +1,5 @@
 package io.understudy.cluster.member;
 
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
@@ -11,6 +10,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Enrolment;
 import io.understudy.core.peer.Enrolment.Word;
+import io.understudy.os.threads.Loop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.understudy.cluster.member;
 
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.understudy.cluster.member;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.core.text.ShellWord;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

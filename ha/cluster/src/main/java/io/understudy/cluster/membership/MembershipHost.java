@@ -4,7 +4,7 @@ import io.understudy.cluster.casting.CastingHost;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.membership.MembershipPhase;
 import io.understudy.core.membership.MembershipRecord;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 
 /** The parts of a node that a change of membership depends on. */

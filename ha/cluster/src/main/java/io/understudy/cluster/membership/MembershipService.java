@@ -1,7 +1,6 @@
 package io.understudy.cluster.membership;
 
 import io.understudy.cluster.member.Peering;
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.trouble.Trouble;
@@ -12,8 +11,9 @@ import io.understudy.core.membership.MembershipRules;
 import io.understudy.core.membership.MembershipStatus;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
+import io.understudy.os.threads.Loop;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

@@ -12,7 +12,7 @@ import io.understudy.core.config.parse.Problem;
 import io.understudy.core.membership.MembershipPhase;
 import io.understudy.core.membership.MembershipRecord;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.understudy.cluster.neighbour;
 
 import io.understudy.core.config.address.IpAddress;
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * At which hardware address this host's kernel would reach an address: its ARP table, and for IPv6
@@ -70,29 +70,13 @@ final class NeighbourTable {
     }
 
     private static Optional<String> six(IpAddress address) throws IOException {
-        Process process =
-                new ProcessBuilder(
-                                tool().orElseThrow(() -> new IOException("no command ip"))
-                                        .toString(),
-                                "-6",
-                                "neigh",
-                                "show",
-                                address.toString())
-                        .redirectErrorStream(true)
-                        .start();
-        try {
-            process.getOutputStream().close();
-            if (!process.waitFor(LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IOException("ip neigh did not end within " + LIMIT_MILLIS + " ms");
-            }
-            String text =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return Stream.of(text.split("\n")).flatMap(l -> shown(l).stream()).findFirst();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            process.destroyForcibly();
+        String ip = tool().orElseThrow(() -> new IOException("no command ip")).toString();
+        CommandResult result =
+                Command.of(ip, "-6", "neigh", "show", address.toString())
+                        .run(Duration.ofMillis(LIMIT_MILLIS));
+        if (result.timedOut()) {
+            throw new IOException("ip neigh did not end within " + LIMIT_MILLIS + " ms");
         }
+        return result.output().lines().flatMap(l -> shown(l).stream()).findFirst();
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -26,7 +27,7 @@ final class Doors implements AutoCloseable {
 
     private final Optional<InetSocketAddress> second;
     private final Consumer<Socket> visitors;
-    private final NamedThreads threads;
+    private final ThreadFactory threads;
     private final ScheduledExecutorService timer;
     private final ServerSocket main;
     private final List<Thread> waiting = new CopyOnWriteArrayList<>();
@@ -46,7 +47,7 @@ final class Doors implements AutoCloseable {
             NodeConfiguration node,
             int port,
             Consumer<Socket> visitors,
-            NamedThreads threads,
+            ThreadFactory threads,
             ScheduledExecutorService timer)
             throws IOException {
         this.visitors = visitors;

@@ -1,6 +1,7 @@
 package io.understudy.cluster.peer;
 
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -10,8 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,7 +28,7 @@ final class Lines implements AutoCloseable {
     private static final int OPENING = 32;
 
     private final Dialling dialling;
-    private final NamedThreads names;
+    private final ThreadFactory names;
     private final Executor answers;
     private final ExecutorService openers;
     private final Map<Target, CompletableFuture<Line>> lines = new ConcurrentHashMap<>();
@@ -44,11 +44,9 @@ final class Lines implements AutoCloseable {
      */
     Lines(Dialling dialling, String name, Executor answers, ScheduledExecutorService timer) {
         this.dialling = dialling;
-        this.names = new NamedThreads(name);
+        this.names = Threads.named(name);
         this.answers = answers;
-        this.openers =
-                new ThreadPoolExecutor(
-                        0, OPENING, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), names);
+        this.openers = Threads.unqueued(name + "-open", OPENING);
         long every = PING_EVERY.toMillis();
         timer.scheduleWithFixedDelay(this::lookAfter, every, every, TimeUnit.MILLISECONDS);
     }

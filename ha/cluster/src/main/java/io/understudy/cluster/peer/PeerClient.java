@@ -5,6 +5,7 @@ import io.understudy.cluster.peer.PeerException.Kind;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.PeerFacts;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -57,13 +57,8 @@ public final class PeerClient implements AutoCloseable {
         this.node = node;
         this.routes = new Routes(node);
         this.peerPort = node.peerPort();
-        this.threads =
-                Executors.newFixedThreadPool(
-                        4, new NamedThreads("understudy-peer-client-" + node.name()));
-        this.timer =
-                new ScheduledThreadPoolExecutor(
-                        1, new NamedThreads("understudy-peer-client-timer-" + node.name()));
-        timer.setRemoveOnCancelPolicy(true);
+        this.threads = Threads.blocking("understudy-peer-client-" + node.name(), 4);
+        this.timer = Threads.scheduler("understudy-peer-client-timer-" + node.name());
         this.dialling =
                 new Dialling(
                         PeerServer.tls(secret, node),

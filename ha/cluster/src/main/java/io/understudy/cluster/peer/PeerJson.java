@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
+import io.understudy.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
@@ -26,11 +27,11 @@ import java.util.function.Function;
 public final class PeerJson {
 
     private static final ObjectMapper MAPPER =
-            new ObjectMapper()
-                    .registerModule(values())
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            Json.lenientBuilder()
+                    .addModule(values())
                     .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .build();
 
     private PeerJson() {}
 

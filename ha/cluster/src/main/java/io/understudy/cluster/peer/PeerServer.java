@@ -5,6 +5,7 @@ import io.understudy.cluster.tls.MemberTls;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -16,11 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -93,19 +91,13 @@ public final class PeerServer implements AutoCloseable {
         this.node = node;
         this.gate = new Gate(node, version);
         this.threads =
-                NamedThreads.staying("understudy-peer-server-" + node.name(), THREADS, WAITING);
-        NamedThreads names = new NamedThreads("understudy-peer-guest-" + node.name());
-        this.listeners =
-                new ThreadPoolExecutor(
-                        0, CONNECTIONS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), names);
-        ScheduledThreadPoolExecutor watch =
-                new ScheduledThreadPoolExecutor(
-                        1, new NamedThreads("understudy-peer-server-watch-" + node.name()));
-        watch.setRemoveOnCancelPolicy(true);
-        this.scheduler = watch;
+                Threads.prestarted("understudy-peer-server-" + node.name(), THREADS, WAITING);
+        String guests = "understudy-peer-guest-" + node.name();
+        this.listeners = Threads.unqueued(guests, CONNECTIONS);
+        this.scheduler = Threads.scheduler("understudy-peer-server-watch-" + node.name());
         this.reception = new Reception(tls(secret, node), counters, scheduler);
         try {
-            this.doors = new Doors(node, port, this::receive, names, scheduler);
+            this.doors = new Doors(node, port, this::receive, Threads.named(guests), scheduler);
         } catch (IOException e) {
             end();
             throw e;

@@ -2,7 +2,7 @@ package io.understudy.cluster.peer;
 
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.core.text.ShellWord;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

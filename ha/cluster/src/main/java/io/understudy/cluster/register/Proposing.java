@@ -1,10 +1,10 @@
 package io.understudy.cluster.register;
 
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.register.RegisterState.Stored;
 import io.understudy.cluster.register.SharedValue.Change;
 import io.understudy.cluster.register.SharedValue.Proposal;
 import io.understudy.core.ledger.NoQuorumException;
+import io.understudy.os.threads.Loop;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,10 +1,10 @@
 package io.understudy.cluster.register;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.ledger.NoQuorumException;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +56,8 @@ public final class QuorumRegister implements AutoCloseable {
         this.limit = limit;
         String name = "understudy-" + local.space() + "-" + self.value();
         // Apart, so that a disk that hangs cannot keep back what the other voters answered.
-        this.votes = NamedThreads.staying(name + "-votes", VOTING, WAITING);
-        this.threads = NamedThreads.staying(name, COMPLETING, WAITING);
+        this.votes = Threads.prestarted(name + "-votes", VOTING, WAITING);
+        this.threads = Threads.prestarted(name, COMPLETING, WAITING);
     }
 
     Duration limit() {

@@ -2,6 +2,7 @@ package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.tls.NativeCrypto;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

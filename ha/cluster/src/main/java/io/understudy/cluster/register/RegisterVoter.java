@@ -1,12 +1,13 @@
 package io.understudy.cluster.register;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerRequest;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.register.RegisterState.Stored;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import java.util.regex.Pattern;
  * </ol>
  */
 public final class RegisterVoter implements AutoCloseable {
+    private static final int MAX_QUEUED = 10_000;
 
     private static final System.Logger LOG = System.getLogger(RegisterVoter.class.getName());
     private static final long LOCK_LIMIT_MILLIS = 500;
@@ -82,7 +84,7 @@ public final class RegisterVoter implements AutoCloseable {
         this.directory = directory;
         this.alarm = alarm;
         this.crash = crash;
-        this.disk = NamedThreads.resting("understudy-" + space + "-disk", WRITES_AT_ONCE);
+        this.disk = Threads.shrinking("understudy-" + space + "-disk", WRITES_AT_ONCE, MAX_QUEUED);
         DurableFile.makeDirectories(directory);
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.cluster.register;
 
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,5 @@
 package io.understudy.cluster.register;
 
-import io.understudy.cluster.peer.Loop;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
@@ -8,6 +7,7 @@ import io.understudy.cluster.register.RegisterState.Stored;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.ledger.NoQuorumException;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Loop;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

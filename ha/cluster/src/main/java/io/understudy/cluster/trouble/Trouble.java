@@ -1,6 +1,6 @@
 package io.understudy.cluster.trouble;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

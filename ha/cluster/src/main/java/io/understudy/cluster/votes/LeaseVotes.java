@@ -2,7 +2,6 @@ package io.understudy.cluster.votes;
 
 import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.Secret;
@@ -23,6 +22,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.time.Moment;
+import io.understudy.os.threads.Threads;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -145,7 +145,7 @@ public final class LeaseVotes implements HeartbeatListener, AutoCloseable {
         sending = true;
         connect();
         datagrams.listen(new Datagrams());
-        new NamedThreads("understudy-leases-" + self).startUrgent(this::send);
+        Threads.createUrgent("understudy-leases-" + self, this::send).start();
     }
 
     private void connect() {

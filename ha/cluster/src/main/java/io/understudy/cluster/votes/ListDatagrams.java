@@ -1,12 +1,12 @@
 package io.understudy.cluster.votes;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Threads;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,8 +70,8 @@ final class ListDatagrams implements AutoCloseable {
 
     /** Begins to listen, on a thread of its own. */
     void listen(Receiver receiver) {
-        new NamedThreads("understudy-leases-" + self + "-datagrams")
-                .startUrgent(() -> receive(receiver));
+        Threads.createUrgent("understudy-leases-" + self + "-datagrams", () -> receive(receiver))
+                .start();
     }
 
     /** Returns a member's IP address; empty if its name did not resolve. */

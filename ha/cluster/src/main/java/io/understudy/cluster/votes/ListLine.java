@@ -1,11 +1,11 @@
 package io.understudy.cluster.votes;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.threads.Threads;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class ListLine implements AutoCloseable {
     private final NodeName voter;
     private final Supplier<PeerChannel> dial;
     private final Consumer<LeaseAnswer> answered;
-    private final NamedThreads names;
+    private final String name;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private LeaseList next;
@@ -56,8 +56,8 @@ final class ListLine implements AutoCloseable {
         this.voter = voter;
         this.dial = dial;
         this.answered = answered;
-        this.names = new NamedThreads("understudy-leases-" + self + "-to-" + voter);
-        names.startUrgent(this::run);
+        this.name = "understudy-leases-" + self + "-to-" + voter;
+        Threads.createUrgent(name, this::run).start();
     }
 
     /**
@@ -157,7 +157,7 @@ final class ListLine implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        names.startUrgent(() -> listen(opened));
+        Threads.createUrgent(name + "-in", () -> listen(opened)).start();
         return opened;
     }
 

@@ -1,8 +1,8 @@
 package io.understudy.cluster.votes;
 
-import io.understudy.cluster.peer.Loop;
 import io.understudy.core.lease.LeaseVoter;
 import io.understudy.core.time.Moment;
+import io.understudy.os.threads.Loop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package io.understudy.cluster.votes;
 
-import io.understudy.cluster.peer.NamedThreads;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
+import io.understudy.os.threads.Threads;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -65,7 +65,7 @@ public final class RenewalSender implements AutoCloseable {
                             .formatted(node.address(), node.guardPort(), e.getMessage()),
                     e);
         }
-        new NamedThreads("guard-renewals").startUrgent(this::run);
+        Threads.createUrgent("guard-renewals", this::run).start();
     }
 
     private static Moment now() {

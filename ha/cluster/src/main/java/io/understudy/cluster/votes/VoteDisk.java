@@ -2,9 +2,9 @@ package io.understudy.cluster.votes;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.timing.Timers;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.understudy.cluster.votes;
 
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

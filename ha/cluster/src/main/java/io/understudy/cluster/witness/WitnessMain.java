@@ -2,6 +2,7 @@ package io.understudy.cluster.witness;
 
 import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 
@@ -34,7 +35,7 @@ public final class WitnessMain {
     }
 
     private static void run(NodeConfiguration node, Witness witness) {
-        Runtime.getRuntime().addShutdownHook(new Thread(witness::close, "understudy-stop"));
+        Runtime.getRuntime().addShutdownHook(Threads.create("understudy-stop", witness::close));
         System.out.println("READY witness " + node.name());
         try {
             witness.awaitEnd();

@@ -5,7 +5,7 @@ import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

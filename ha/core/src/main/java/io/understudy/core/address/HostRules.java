@@ -5,7 +5,7 @@ import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

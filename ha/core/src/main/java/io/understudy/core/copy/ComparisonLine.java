@@ -1,7 +1,7 @@
 package io.understudy.core.copy;
 
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.PreflightView.Check;
+import io.understudy.text.Messages;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.understudy.core.copy;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 

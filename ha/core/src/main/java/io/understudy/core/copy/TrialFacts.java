@@ -1,8 +1,8 @@
 package io.understudy.core.copy;
 
 import io.understudy.core.copy.ComparisonLine.Result;
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.PreflightView.Check;
+import io.understudy.text.Messages;
 import java.util.List;
 import java.util.Map;
 

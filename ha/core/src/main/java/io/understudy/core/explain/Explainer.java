@@ -1,7 +1,6 @@
 package io.understudy.core.explain;
 
 import io.understudy.core.state.Gravity;
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.ExplanationView.NodePart;
@@ -9,6 +8,7 @@ import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.Headline;
 import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.Redundancy;
+import io.understudy.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.understudy.core.explain;
 
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.ClusterView;
+import io.understudy.text.Messages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

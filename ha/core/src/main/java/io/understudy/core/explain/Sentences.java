@@ -1,7 +1,7 @@
 package io.understudy.core.explain;
 
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.text.Messages;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;

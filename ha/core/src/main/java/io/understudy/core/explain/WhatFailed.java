@@ -1,7 +1,7 @@
 package io.understudy.core.explain;
 
+import io.understudy.core.database.UncopiedTables;
 import io.understudy.core.service.ServiceEnd;
-import io.understudy.core.text.UncopiedTables;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView.Sentence;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.understudy.core.hold;
 
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.DurationText;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.understudy.core.recovery;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.LeaseOutcome;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.understudy.core.service;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.understudy.core.time;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -1,6 +1,6 @@
 package io.understudy.core.time;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 
 /** A text is no schedule; never leaves this package. */
 final class Unreadable extends Exception {

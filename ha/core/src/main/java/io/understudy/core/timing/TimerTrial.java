@@ -1,8 +1,8 @@
 package io.understudy.core.timing;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.timing.TimerArithmetic.Finding;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.understudy.core.view;
 
-import io.understudy.core.text.Heard;
+import io.understudy.text.Heard;
 import java.util.stream.Stream;
 
 /**

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.explain.LossPreview.Loss;
 import io.understudy.core.explain.LossPreview.Outcome;
-import io.understudy.core.text.Messages;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.text.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.CastingView;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.Headline;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

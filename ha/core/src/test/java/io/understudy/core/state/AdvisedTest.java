@@ -3,7 +3,7 @@ package io.understudy.core.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.recovery.OperatorAction;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;

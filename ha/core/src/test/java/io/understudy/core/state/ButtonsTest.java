@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.recovery.OperatorAction;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -12,7 +12,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.understudy.core.state.PairTable.Cell;
 import io.understudy.core.state.PairTable.Row;
 import io.understudy.core.state.PairTable.Shown;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

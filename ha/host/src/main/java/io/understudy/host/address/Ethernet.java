@@ -2,6 +2,7 @@ package io.understudy.host.address;
 
 import com.sun.jna.LastErrorException;
 import io.understudy.core.config.address.VirtualAddress;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
@@ -71,9 +72,7 @@ final class Ethernet implements Wire, AutoCloseable {
             sockets.close(socket);
             throw e;
         }
-        Thread thread = new Thread(() -> listen(socket, claims), name);
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start(name, () -> listen(socket, claims));
     }
 
     @Override

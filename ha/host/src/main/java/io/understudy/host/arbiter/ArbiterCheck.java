@@ -3,7 +3,7 @@ package io.understudy.host.arbiter;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
 import java.util.List;
 
 /** Tests the arbiter of a node file from this host. */

@@ -1,12 +1,10 @@
 package io.understudy.host.arbiter;
 
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** The result of a check, kept across restarts in the data directory. */
 public record CheckRecord(Path file) {
@@ -29,15 +27,8 @@ public record CheckRecord(Path file) {
         if (is(result)) {
             return;
         }
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(draft);
-        Files.writeString(
-                draft, result + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         // Root may run a drill for a node that runs as another user.
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(file.getParent())) {
-            directory.force(true);
-        }
+        DurableFile.replace(
+                file, (result + "\n").getBytes(StandardCharsets.UTF_8), DurableFile.READABLE);
     }
 }

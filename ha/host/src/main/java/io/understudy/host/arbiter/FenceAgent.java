@@ -1,8 +1,8 @@
 package io.understudy.host.arbiter;
 
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.CommandResult;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.understudy.host.arbiter;
 
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

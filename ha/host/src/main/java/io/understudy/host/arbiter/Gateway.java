@@ -1,8 +1,8 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.config.address.IpAddress;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet6Address;

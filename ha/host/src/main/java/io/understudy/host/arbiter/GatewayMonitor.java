@@ -1,10 +1,10 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.casting.AnswerStreak;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
-import io.understudy.host.process.PhrasedException;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -28,7 +28,7 @@ public final class GatewayMonitor implements AutoCloseable {
         this.configured = configured;
         this.ownAddress = ownAddress;
         this.members = List.copyOf(members);
-        Thread thread = Pools.named("gateway-monitor").newThread(this::run);
+        Thread thread = Threads.named("gateway-monitor").newThread(this::run);
         thread.setPriority(Thread.MAX_PRIORITY);
         thread.start();
     }

@@ -1,7 +1,7 @@
 package io.understudy.host.arbiter;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.host.address.NeighbourProbe;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.understudy.host.arbiter;
 
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.CommandResult;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.understudy.host.child;
 
 import io.understudy.core.instance.InstanceName;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /** This node's children on disk, for its next life: a file for each. Safe for several threads. */
@@ -24,11 +24,10 @@ record ChildRecords(Path directory) {
     synchronized void write(InstanceName instance, String key, ProcessId process)
             throws IOException {
         Files.createDirectories(directory);
-        Path file = file(instance, key);
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(fresh, process.pid() + " " + process.startTicks() + "\n");
-        Files.move(
-                fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.publish(
+                file(instance, key),
+                process.pid() + " " + process.startTicks() + "\n",
+                DurableFile.READABLE);
     }
 
     /** Removes the record of a process that has ended, unless it names another one by now. */

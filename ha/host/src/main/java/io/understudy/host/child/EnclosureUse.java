@@ -4,7 +4,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.host.process.Child;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.Enclosure;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.util.List;
 import java.util.Optional;
 

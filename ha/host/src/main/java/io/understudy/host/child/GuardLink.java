@@ -9,7 +9,8 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.time.Moment;
 import io.understudy.host.guard.GuardSocket;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.threads.Threads;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -69,8 +70,7 @@ public final class GuardLink implements AutoCloseable {
         this.selector = selector;
         this.onLost = onLost;
         this.closed = channel == null;
-        this.reader = new Thread(this::watch, "understudy-guard-link");
-        this.reader.setDaemon(true);
+        this.reader = Threads.create("understudy-guard-link", this::watch);
         this.reader.setPriority(Thread.MAX_PRIORITY);
     }
 

@@ -1,7 +1,7 @@
 package io.understudy.host.guard;
 
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.process.ProcessTable;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

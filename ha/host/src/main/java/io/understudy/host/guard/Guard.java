@@ -15,8 +15,9 @@ import io.understudy.host.port.LeasedAddresses;
 import io.understudy.host.port.PortGate;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.Enclosure;
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.process.ProcessTable;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
+import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -112,9 +113,8 @@ public final class Guard implements AutoCloseable {
         this.addresses = host.keeper();
         this.ports = ports;
         this.freezer = new Freezer(addresses);
-        this.thread = new Thread(this::enforce, "guard");
+        this.thread = Threads.create("guard", this::enforce);
         thread.setPriority(Thread.MAX_PRIORITY);
-        thread.setDaemon(true);
         thread.start();
     }
 

@@ -10,7 +10,8 @@ import io.understudy.core.lease.RenewalOrder;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.threads.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -113,9 +114,8 @@ public final class GuardSocket implements AutoCloseable {
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(path), 1);
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-        thread = new Thread(this::serve, "guard-socket");
+        thread = Threads.create("guard-socket", this::serve);
         thread.setPriority(Thread.MAX_PRIORITY);
-        thread.setDaemon(true);
         thread.start();
     }
 

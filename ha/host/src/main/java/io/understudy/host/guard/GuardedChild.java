@@ -2,7 +2,7 @@ package io.understudy.host.guard;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 
 /**
  * A process that the app server started for an instance and told the guard of.

@@ -1,6 +1,6 @@
 package io.understudy.host.guard;
 
-import io.understudy.host.process.ProcessTable;
+import io.understudy.os.process.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

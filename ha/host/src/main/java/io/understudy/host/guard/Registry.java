@@ -3,13 +3,13 @@ package io.understudy.host.guard;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.host.process.Enclosure;
 import io.understudy.host.process.MarkedProcesses;
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.process.ProcessTable;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -73,9 +73,7 @@ public final class Registry {
             children.forEach(c -> lines.add(line(c.process())));
             groups.forEach(g -> lines.add(GROUP + g.name()));
             addresses.forEach(a -> lines.add(ADDRESS + a));
-            Path fresh = file.resolveSibling(file.getFileName() + ".new");
-            Files.write(fresh, lines);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.publish(file, String.join("\n", lines) + "\n", DurableFile.READABLE);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot write " + file + ": free space there", e);
         }

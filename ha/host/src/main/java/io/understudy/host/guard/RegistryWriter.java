@@ -2,11 +2,10 @@ package io.understudy.host.guard;
 
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.host.process.Enclosure;
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.threads.Threads;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -21,15 +20,7 @@ final class RegistryWriter implements AutoCloseable {
 
     private final Registry registry;
     private final Sentinel sentinel;
-    private final ThreadPoolExecutor thread =
-            new ThreadPoolExecutor(
-                    1,
-                    1,
-                    0,
-                    TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(1),
-                    Pools.named("guard-registry"),
-                    new ThreadPoolExecutor.DiscardOldestPolicy());
+    private final ThreadPoolExecutor thread = latestOnly();
 
     /**
      * @param sentinel started when there are addresses or enclosures; here, as it takes longer than
@@ -72,5 +63,11 @@ final class RegistryWriter implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static ThreadPoolExecutor latestOnly() {
+        ThreadPoolExecutor pool = Threads.pool("guard-registry", 1, 1);
+        pool.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardOldestPolicy());
+        return pool;
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.host.log;
 
+import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,10 +29,7 @@ final class WriteQueue {
      */
     WriteQueue(String name, LongConsumer reportDropped) {
         this.reportDropped = reportDropped;
-        Thread thread = new Thread(this::run, name);
-        thread.setDaemon(true);
-        thread.setPriority(Thread.NORM_PRIORITY);
-        thread.start();
+        Threads.start(name, this::run);
     }
 
     /** Never waits for the output. */

@@ -1,5 +1,8 @@
 package io.understudy.host.process;
 
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
+import io.understudy.os.process.ProcessTree;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

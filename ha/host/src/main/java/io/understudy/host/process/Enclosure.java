@@ -1,5 +1,7 @@
 package io.understudy.host.process;
 
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

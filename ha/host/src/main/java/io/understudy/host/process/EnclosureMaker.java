@@ -2,13 +2,14 @@ package io.understudy.host.process;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.process.Command;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Makes the enclosures of a node's instances. They are control groups below this process's own, so
@@ -80,19 +81,11 @@ public record EnclosureMaker(String node, Optional<Path> groups) {
         ControlGroup trial = new ControlGroup(directory.resolve("trial"));
         try {
             trial.make();
-            Process process =
-                    new ProcessBuilder(trial.enter(List.of("/bin/sh", "-c", ":")))
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-            boolean ended = process.waitFor(TRIAL_SECONDS, TimeUnit.SECONDS);
-            if (!ended) {
-                process.destroyForcibly();
-            }
-            return ended && process.exitValue() == 0;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("this node was stopped while it started");
+            return Command.of(trial.enter(List.of("/bin/sh", "-c", ":")))
+                    .run(Duration.ofSeconds(TRIAL_SECONDS))
+                    .succeeded();
+        } catch (InterruptedIOException e) {
+            throw e;
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "no control groups in " + directory, e);
             return false;

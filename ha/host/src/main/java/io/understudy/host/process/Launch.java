@@ -1,5 +1,6 @@
 package io.understudy.host.process;
 
+import io.understudy.os.process.Account;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

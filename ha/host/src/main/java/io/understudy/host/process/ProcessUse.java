@@ -2,6 +2,7 @@ package io.understudy.host.process;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.understudy.os.process.StatLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;

@@ -1,5 +1,6 @@
 package io.understudy.host.process;
 
+import io.understudy.os.process.ProcessId;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 

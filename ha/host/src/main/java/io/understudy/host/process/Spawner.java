@@ -1,6 +1,12 @@
 package io.understudy.host.process;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.os.process.ChildPrefix;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -37,15 +42,7 @@ public final class Spawner implements AutoCloseable {
     private static final String PACKAGED_COMMAND = "/usr/bin/understudy";
     private static final int OUTPUT_LIMIT = 64 * 1024;
 
-    private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(
-                    task -> {
-                        Thread spawn = new Thread(task, "understudy-spawn");
-                        spawn.setDaemon(true);
-                        // Children inherit it, and it would be that of the first caller.
-                        spawn.setPriority(Thread.NORM_PRIORITY);
-                        return spawn;
-                    });
+    private final ExecutorService thread = Threads.blocking("understudy-spawn", 1);
     private final ChildPrefix prefix;
 
     /** Starts the forking thread; {@link #close()} ends it, and with it all children. */

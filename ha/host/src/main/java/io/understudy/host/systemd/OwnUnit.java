@@ -1,14 +1,15 @@
 package io.understudy.host.systemd;
 
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The systemd unit whose main process this is. */
@@ -77,19 +78,11 @@ public final class OwnUnit {
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("systemctl", "--no-ask-password"));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("systemctl does not answer");
-            }
-            String output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.exitValue() != 0) {
-                throw new IOException(output.strip());
-            }
-            return output.lines().toList();
-        } finally {
-            process.destroyForcibly();
+        CommandResult result = Command.of(command).run(Duration.ofSeconds(LIMIT_SECONDS));
+        if (!result.succeeded()) {
+            throw new IOException(
+                    result.timedOut() ? "systemctl does not answer" : result.output().strip());
         }
+        return result.output().lines().toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.host.systemd;
 
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -80,8 +81,7 @@ public final class ServiceManager implements AutoCloseable {
         if (notifications instanceof Nobody) {
             return;
         }
-        thread = new Thread(() -> run(ready, going, text), "service-manager");
-        thread.setDaemon(true);
+        thread = Threads.create("service-manager", () -> run(ready, going, text));
         thread.start();
     }
 

@@ -1,7 +1,7 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.config.address.VirtualAddress;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

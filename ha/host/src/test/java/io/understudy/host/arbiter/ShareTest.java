@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.host.NetworkNamespace;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.understudy.host.child;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.instance.InstanceName;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;

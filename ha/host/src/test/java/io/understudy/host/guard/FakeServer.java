@@ -1,6 +1,6 @@
 package io.understudy.host.guard;
 
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

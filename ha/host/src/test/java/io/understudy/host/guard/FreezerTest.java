@@ -13,7 +13,7 @@ import io.understudy.host.child.GuardedLeases;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.ControlGroup;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.understudy.host.guard;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.port.HostPorts;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

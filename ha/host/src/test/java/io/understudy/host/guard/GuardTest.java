@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import io.understudy.testsupport.Timing;
 import java.io.BufferedReader;
 import java.io.IOException;

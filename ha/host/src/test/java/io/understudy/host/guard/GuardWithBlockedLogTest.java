@@ -7,7 +7,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.JavaRuntime;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.Mark;
 import io.understudy.host.process.MarkedProcesses;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.process.ProcessTable;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.host.Wait;
+import io.understudy.os.process.Account;
+import io.understudy.os.process.ChildPrefix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.host.Wait;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTree;
 import io.understudy.testsupport.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;

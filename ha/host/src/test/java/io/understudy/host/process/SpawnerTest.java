@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.host.Wait;
+import io.understudy.os.process.Account;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.understudy.node.access;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -5,8 +5,8 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.child.GuardLink;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 

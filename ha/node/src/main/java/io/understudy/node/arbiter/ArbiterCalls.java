@@ -8,7 +8,7 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.arbiter.AddressProbe;
 import io.understudy.host.arbiter.Share;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

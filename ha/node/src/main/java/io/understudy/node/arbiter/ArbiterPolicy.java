@@ -1,7 +1,7 @@
 package io.understudy.node.arbiter;
 
 import io.understudy.core.casting.ArbiterAnswer;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -2,11 +2,11 @@ package io.understudy.node.arbiter;
 
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.config.node.ArbiterSettings;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.arbiter.FenceAgent;
 import io.understudy.host.arbiter.FenceDrill;
 import io.understudy.host.arbiter.FenceFiles;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -3,17 +3,16 @@ package io.understudy.node.arbiter;
 import io.understudy.cluster.casting.Arbitration;
 import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.Moment;
 import io.understudy.host.arbiter.GatewayMonitor;
-import io.understudy.host.process.PhrasedException;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -24,8 +23,7 @@ final class MonitoredArbiter implements Arbitration {
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
     private static final Duration FIRST_RETRY = Duration.ofMillis(TICK_MILLIS);
 
-    private final ScheduledExecutorService checks =
-            Executors.newSingleThreadScheduledExecutor(Pools.named("arbiter-check"));
+    private final ScheduledExecutorService checks = Threads.scheduler("arbiter-check");
     private final Moment longAgo = now().minus(Duration.ofDays(1));
     private final ArbiterPolicy policy;
     private final GatewayMonitor gateway;

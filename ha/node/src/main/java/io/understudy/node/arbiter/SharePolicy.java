@@ -2,10 +2,10 @@ package io.understudy.node.arbiter;
 
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.arbiter.CheckRecord;
 import io.understudy.host.arbiter.Share;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

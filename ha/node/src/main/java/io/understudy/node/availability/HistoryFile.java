@@ -1,7 +1,7 @@
 package io.understudy.node.availability;
 
 import io.understudy.cluster.peer.PeerJson;
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
@@ -73,8 +72,7 @@ final class HistoryFile {
             lines = 0;
             savedRevision = 0;
             appendChanges(fresh);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-            DurableFile.syncDirectory(file.toAbsolutePath().getParent());
+            DurableFile.rename(fresh, file);
         } else {
             appendChanges(file);
         }

@@ -6,9 +6,9 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
 import io.understudy.host.thread.CommonBeat;
-import io.understudy.host.thread.Pools;
 import io.understudy.node.availability.HistoryReplicator.Cursor;
 import io.understudy.node.availability.HistoryReplicator.Page;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -44,8 +43,7 @@ public final class HistoryTask implements AutoCloseable {
     private final PeerClient client;
     private final Supplier<ClusterView> view;
     private final Supplier<Map<NodeName, Boolean>> peers;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Pools.named("understudy-history"));
+    private final ScheduledExecutorService thread = Threads.scheduler("understudy-history");
     private long rounds;
     private boolean failing;
 

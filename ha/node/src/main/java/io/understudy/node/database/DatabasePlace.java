@@ -3,7 +3,7 @@ package io.understudy.node.database;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.understudy.node.database;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.understudy.node.database;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.lease.Epoch;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

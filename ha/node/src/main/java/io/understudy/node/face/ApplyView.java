@@ -1,7 +1,7 @@
 package io.understudy.node.face;
 
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 

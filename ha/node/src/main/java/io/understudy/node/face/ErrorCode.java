@@ -1,6 +1,6 @@
 package io.understudy.node.face;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 
 /**
  * Every error that a node tells its users, in one place: the stable code, the HTTP status with

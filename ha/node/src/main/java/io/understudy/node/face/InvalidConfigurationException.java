@@ -1,7 +1,7 @@
 package io.understudy.node.face;
 
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.understudy.node.face;
 
 import io.understudy.core.ledger.NoQuorumException;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;

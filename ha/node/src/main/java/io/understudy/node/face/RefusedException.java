@@ -1,6 +1,6 @@
 package io.understudy.node.face;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 
 /**
  * What was asked is not possible now; nothing was done unless the code says otherwise. Checked, so

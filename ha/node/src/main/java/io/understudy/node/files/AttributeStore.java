@@ -1,9 +1,9 @@
 package io.understudy.node.files;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.host.file.AccountDatabase;
 import io.understudy.host.file.Xattrs;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;

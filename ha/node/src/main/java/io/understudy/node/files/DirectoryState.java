@@ -3,10 +3,10 @@ package io.understudy.node.files;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
-import io.understudy.core.text.ShellWord;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.understudy.node.files;
 
 import io.understudy.cluster.trouble.Trouble;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
 import io.understudy.node.files.FileConnection.Message;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;

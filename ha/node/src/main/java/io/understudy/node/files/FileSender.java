@@ -1,8 +1,8 @@
 package io.understudy.node.files;
 
 import io.understudy.cluster.trouble.Trouble;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;

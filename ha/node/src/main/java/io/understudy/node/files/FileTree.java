@@ -2,11 +2,11 @@ package io.understudy.node.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
 import io.understudy.node.files.FileEntry.Attributes;
 import io.understudy.node.files.FileEntry.Stamp;
 import io.understudy.node.files.FileEntry.Type;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;

@@ -1,5 +1,6 @@
 package io.understudy.node.files;
 
+import io.understudy.os.files.DurableFile;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
@@ -8,7 +9,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /** Writes an index; the caller adds the entries in path order. */
@@ -42,7 +42,7 @@ final class IndexWriter implements Closeable {
     void replace(Path target) throws IOException {
         out.flush();
         channel.force(true);
-        Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.swap(file, target);
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.understudy.node.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;

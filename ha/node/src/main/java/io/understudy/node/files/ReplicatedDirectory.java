@@ -3,8 +3,8 @@ package io.understudy.node.files;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.files.DirectoryFacts;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class ReplicatedDirectory {
     /** Where the data directory keeps the indexes. */
     private static final String STATE_DIRECTORY = "file-replication";
 
-    private static final ThreadFactory THREADS = Pools.named("understudy-files");
+    private static final ThreadFactory THREADS = Threads.named("understudy-files");
 
     private final FileContext context;
     private final DirectoryState state;

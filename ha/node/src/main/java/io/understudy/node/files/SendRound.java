@@ -1,10 +1,10 @@
 package io.understudy.node.files;
 
 import io.understudy.cluster.trouble.Trouble;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.files.FileConnection.Message;
 import io.understudy.node.files.FileEntry.Stamp;
 import io.understudy.node.files.FileEntry.Type;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

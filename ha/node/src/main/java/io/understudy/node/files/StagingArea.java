@@ -3,11 +3,11 @@ package io.understudy.node.files;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.cluster.tls.NativeCrypto;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
@@ -48,8 +47,7 @@ final class StagingArea implements Closeable {
     private final byte[] chunk = new byte[ContentReader.CHUNK_BYTES];
     private final MessageDigest digest = NativeCrypto.sha256();
     private final List<FileChannel> unsynced = new ArrayList<>();
-    private final ExecutorService syncers =
-            Executors.newFixedThreadPool(SYNC_THREADS, Pools.named("understudy-files-sync"));
+    private final ExecutorService syncers = Threads.blocking("understudy-files-sync", SYNC_THREADS);
     private long unsyncedBytes;
     private long count;
 

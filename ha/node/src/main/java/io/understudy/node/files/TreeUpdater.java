@@ -2,11 +2,11 @@ package io.understudy.node.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
 import io.understudy.node.files.FileEntry.Type;
 import io.understudy.node.files.StagingArea.Staged;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -2,9 +2,9 @@ package io.understudy.node.history;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.DecisionsView;
+import io.understudy.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,6 @@ import java.util.Map;
 /** Finds recorded decisions again: those of one instance in a span of time. */
 public final class DecisionReader {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, Object>> TREE = new TypeReference<>() {};
     private static final String TIME = "{\"time\":\"";
     private static final int MOST_CHARACTERS = 700_000;
@@ -92,7 +91,7 @@ public final class DecisionReader {
         List<Map<String, Object>> trees = new ArrayList<>();
         for (String line : found) {
             try {
-                trees.add(JSON.readValue(line, TREE));
+                trees.add(Json.STRICT.readValue(line, TREE));
             } catch (JsonProcessingException e) {
                 // Cut by a crash while it was written: the numbers show the gap.
                 complete = false;

@@ -1,6 +1,5 @@
 package io.understudy.node.history;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.record.Recorded;
 import io.understudy.core.recovery.Decision;
@@ -8,6 +7,8 @@ import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Settings;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.time.Moment;
+import io.understudy.json.Json;
+import io.understudy.os.threads.Threads;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -78,20 +79,18 @@ public final class DecisionRecorder implements AutoCloseable {
 
     private final Path directory;
     private final Clock wall;
-    private final ObjectMapper json = new ObjectMapper();
     private final Map<InstanceName, Course> courses = new HashMap<>();
     private int budget;
     private Moment budgetSince;
     private final BlockingQueue<Job> queue = new ArrayBlockingQueue<>(8192);
     private final AtomicLong made = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
-    private final Thread writer = new Thread(this::write, "understudy-decision-log");
+    private final Thread writer = Threads.create("understudy-decision-log", this::write);
     private volatile boolean closed;
 
     public DecisionRecorder(Path directory, Clock wall) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.wall = wall;
-        writer.setDaemon(true);
         writer.start();
     }
 
@@ -194,7 +193,7 @@ public final class DecisionRecorder implements AutoCloseable {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND)) {
             for (Job job : batch) {
-                out.write(json.writeValueAsString(recorded(job).tree()));
+                out.write(Json.STRICT.writeValueAsString(recorded(job).tree()));
                 out.newLine();
             }
         }

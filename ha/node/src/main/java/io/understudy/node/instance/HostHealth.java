@@ -2,10 +2,10 @@ package io.understudy.node.instance;
 
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.process.JavaRuntime;
 import io.understudy.host.process.Launch;
 import io.understudy.host.process.Spawner;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

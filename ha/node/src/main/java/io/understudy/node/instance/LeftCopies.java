@@ -1,9 +1,9 @@
 package io.understudy.node.instance;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.history.Happenings;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.understudy.node.instance;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.DurationText;
 import io.understudy.node.database.DatabaseEngine;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.StandbyProgress;
 import io.understudy.node.files.ReplicatedFiles;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,12 +5,12 @@ import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.FileSyncView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 

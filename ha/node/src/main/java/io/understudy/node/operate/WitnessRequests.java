@@ -5,12 +5,12 @@ import io.understudy.cluster.membership.WitnessChanges;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.membership.MembershipPhase;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.WitnessView;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Witnesses;
+import io.understudy.text.Phrase;
 import java.util.Map;
 import java.util.Optional;
 

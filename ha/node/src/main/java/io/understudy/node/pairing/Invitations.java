@@ -8,11 +8,11 @@ import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.join.JoinCode;
 import io.understudy.core.join.JoinDoor;
 import io.understudy.core.join.OpenSeat;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.InvitationView;
-import io.understudy.host.thread.Pools;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 
 /**
@@ -45,8 +44,7 @@ public final class Invitations implements AutoCloseable {
     private final Path secretFile;
     private final Clock wall;
     private final LongSupplier nanos;
-    private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(Pools.named("understudy-invites"));
+    private final ExecutorService thread = Threads.blocking("understudy-invites", 1);
     private Opened newest;
 
     /**

@@ -2,10 +2,10 @@ package io.understudy.node.pairing;
 
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.pairing.ServingTraits;
-import io.understudy.host.process.Account;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.postgresql.PostgresBinaries;
 import io.understudy.node.status.NodeInfos;
+import io.understudy.os.process.Account;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,11 +1,10 @@
 package io.understudy.node.recovery;
 
-import io.understudy.host.thread.Pools;
+import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -23,20 +22,11 @@ public final class DecisionThread implements AutoCloseable {
     private final Queue<Runnable> given = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean coming = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor thread =
-            new ScheduledThreadPoolExecutor(
-                    1,
-                    task -> {
-                        Thread t = new Thread(task, "understudy-decisions");
-                        t.setDaemon(true);
-                        t.setPriority(Thread.MAX_PRIORITY);
-                        return t;
-                    });
+            Threads.scheduler(1, task -> Threads.createUrgent("understudy-decisions", task));
 
-    private final ExecutorService effects =
-            Executors.newSingleThreadExecutor(Pools.named("understudy-effects"));
+    private final ExecutorService effects = Threads.blocking("understudy-effects", 1);
 
     public DecisionThread() {
-        thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 

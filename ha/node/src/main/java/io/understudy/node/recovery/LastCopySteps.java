@@ -5,8 +5,8 @@ import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
-import io.understudy.core.text.Phrase;
 import io.understudy.node.access.LastCopy;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.Optional;
 

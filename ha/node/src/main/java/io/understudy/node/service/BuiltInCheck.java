@@ -1,7 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,7 @@
 package io.understudy.node.service;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.core.text.Phrase;
+import io.understudy.json.Json;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.HttpURLConnection;
@@ -18,9 +17,6 @@ import java.util.Properties;
 
 /** Asks a built-in service for its health, at the loopback port that it wrote to a file. */
 record HealthClient(Path file) {
-
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** The service's response; see {@code io.understudy.part.health.Health}. */
     record Response(Result health, String keyFingerprint) {}
@@ -53,7 +49,7 @@ record HealthClient(Path file) {
         connection.setReadTimeout((int) timeout.toMillis());
         connection.setRequestProperty("Authorization", "Bearer " + endpoint.getProperty("key"));
         // Jackson closes the stream, which keeps the connection for the next request.
-        return Optional.of(JSON.readValue(connection.getInputStream(), Response.class));
+        return Optional.of(Json.LENIENT.readValue(connection.getInputStream(), Response.class));
     }
 
     /** Removes the file of an earlier process, whose port may belong to another program by now. */

@@ -1,6 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.core.config.address.IpAddress;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -90,9 +91,7 @@ final class HostNames {
                         keep(host, one, this);
                     }
                 };
-        Thread thread = new Thread(one.underWay, "understudy-name-" + host);
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("understudy-name-" + host, one.underWay);
     }
 
     private void keep(String host, Known one, FutureTask<InetAddress> answer) {

@@ -3,8 +3,8 @@ package io.understudy.node.service;
 import io.understudy.cluster.document.SavedFile;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.service.Probe;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.thread.Pools;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,7 +17,6 @@ import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -43,14 +42,7 @@ public final class JdbcProber implements AutoCloseable {
 
     /** Starts nothing yet. */
     public JdbcProber() {
-        threads =
-                new ThreadPoolExecutor(
-                        0,
-                        THREADS,
-                        30,
-                        TimeUnit.SECONDS,
-                        new SynchronousQueue<>(),
-                        Pools.named("understudy-jdbc"));
+        threads = Threads.unqueued("understudy-jdbc", THREADS);
     }
 
     /** Connects, asks and disconnects; answers within about {@code limit}. */

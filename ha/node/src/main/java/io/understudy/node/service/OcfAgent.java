@@ -1,8 +1,8 @@
 package io.understudy.node.service;
 
 import io.understudy.core.config.service.ServiceConfiguration;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

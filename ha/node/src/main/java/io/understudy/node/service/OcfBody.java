@@ -2,11 +2,11 @@ package io.understudy.node.service;
 
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timers;
-import io.understudy.host.process.CommandResult;
 import io.understudy.host.process.ControlGroup;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

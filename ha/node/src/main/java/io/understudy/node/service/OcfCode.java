@@ -1,7 +1,7 @@
 package io.understudy.node.service;
 
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.CommandResult;
+import io.understudy.os.process.CommandResult;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 
 /** The exit codes of the Open Cluster Framework's resource agents (API 1.1, section 4). */

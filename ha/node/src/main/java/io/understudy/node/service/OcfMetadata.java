@@ -1,6 +1,6 @@
 package io.understudy.node.service;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;

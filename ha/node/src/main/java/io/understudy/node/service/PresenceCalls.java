@@ -1,11 +1,10 @@
 package io.understudy.node.service;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.json.Json;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -24,9 +23,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The node's calls to the presence service of its host, which says in a file where it listens. */
 final class PresenceCalls {
-
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** For all instances, as one that is made anew speaks to the same presence service. */
     private static final AtomicLong SEQUENCE = new AtomicLong();
@@ -131,7 +127,9 @@ final class PresenceCalls {
                                             + home))
                     .timeout(limit)
                     .header("Authorization", "Bearer " + told.getProperty("key"))
-                    .PUT(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(word)))
+                    .PUT(
+                            HttpRequest.BodyPublishers.ofByteArray(
+                                    Json.LENIENT.writeValueAsBytes(word)))
                     .build();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -144,7 +142,7 @@ final class PresenceCalls {
                 throw new IOException(
                         "the presence service answers with status " + answer.statusCode());
             }
-            return JSON.readValue(answer.body(), HomeReply.class);
+            return Json.LENIENT.readValue(answer.body(), HomeReply.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.service.Probe;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.CommandResult;
+import io.understudy.os.process.CommandResult;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

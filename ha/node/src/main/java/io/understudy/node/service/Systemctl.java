@@ -1,10 +1,10 @@
 package io.understudy.node.service;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.host.child.Children;
-import io.understudy.host.process.CommandResult;
 import io.understudy.host.process.Launch;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.understudy.node.split;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.view.SplitReport;
 import io.understudy.core.view.SplitsView;
 import io.understudy.core.view.SplitsView.SplitCopyState;
@@ -8,6 +7,7 @@ import io.understudy.core.view.SplitsView.SplitSummary;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Splits;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

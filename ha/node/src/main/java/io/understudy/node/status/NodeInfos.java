@@ -1,8 +1,5 @@
 package io.understudy.node.status;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.info.HaInfo;
@@ -11,13 +8,13 @@ import io.understudy.core.info.ServerInfo;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.InfoView;
 import io.understudy.core.view.SavedInfos;
+import io.understudy.json.Json;
 import io.understudy.node.face.Infos;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -38,8 +35,6 @@ import java.util.stream.Stream;
 public final class NodeInfos implements AutoCloseable, Infos {
 
     private static final System.Logger LOG = System.getLogger(NodeInfos.class.getName());
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
     private static final int CALM = 6;
 
@@ -78,7 +73,7 @@ public final class NodeInfos implements AutoCloseable, Infos {
         try {
             Path file = data.resolve(SavedInfos.FILE);
             return Files.exists(file)
-                    ? Optional.of(JSON.readValue(file.toFile(), SavedInfos.class))
+                    ? Optional.of(Json.LENIENT.readValue(file.toFile(), SavedInfos.class))
                     : Optional.empty();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "the last saved state cannot be read", e);
@@ -183,18 +178,10 @@ public final class NodeInfos implements AutoCloseable, Infos {
             ClusterView seen = view.get();
             SavedInfos infos =
                     new SavedInfos(starts, stopped, ha(seen), server(seen, Optional.empty()));
-            Path fresh = data.resolve(SavedInfos.FILE + ".new");
-            Files.deleteIfExists(fresh);
-            Files.createFile(
-                    fresh,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-            Files.write(fresh, JSON.writeValueAsBytes(infos));
-            Files.move(
-                    fresh,
+            DurableFile.publish(
                     data.resolve(SavedInfos.FILE),
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+                    Json.LENIENT.writeValueAsString(infos),
+                    DurableFile.PRIVATE);
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "the state could not be saved", e);
         } finally {

@@ -1,9 +1,9 @@
 package io.understudy.node.status;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Obstacle;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

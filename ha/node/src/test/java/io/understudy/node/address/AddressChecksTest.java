@@ -14,7 +14,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

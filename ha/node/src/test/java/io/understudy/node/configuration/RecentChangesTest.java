@@ -9,7 +9,7 @@ import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Messages;
+import io.understudy.text.Messages;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

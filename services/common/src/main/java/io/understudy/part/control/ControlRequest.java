@@ -1,8 +1,8 @@
 package io.understudy.part.control;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
+import io.understudy.json.Json;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +18,6 @@ import java.util.Optional;
 public record ControlRequest(String name, Map<String, String> query, byte[] body) {
 
     private static final int LARGEST = 16 << 20;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static ControlRequest of(HttpExchange exchange, String name)
             throws IOException, ServiceException {
@@ -67,7 +65,7 @@ public record ControlRequest(String name, Map<String, String> query, byte[] body
     /** Returns the body, read as JSON. */
     public <T> T as(Class<T> type) throws ServiceException {
         try {
-            return Optional.ofNullable(JSON.readValue(body, type))
+            return Optional.ofNullable(Json.STRICT.readValue(body, type))
                     .orElseThrow(
                             () ->
                                     new ServiceException(

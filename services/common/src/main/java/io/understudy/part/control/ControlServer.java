@@ -1,8 +1,10 @@
 package io.understudy.part.control;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.understudy.json.Json;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -11,17 +13,13 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Answers the console of this host. It listens on loopback, at a port that changes with each start;
@@ -33,7 +31,6 @@ public final class ControlServer implements Closeable {
     private static final System.Logger LOG = System.getLogger(ControlServer.class.getName());
     private static final int THREADS = 3;
     private static final int WAITING = 50;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
     private final ThreadPoolExecutor threads;
@@ -65,18 +62,7 @@ public final class ControlServer implements Closeable {
         new SecureRandom().nextBytes(random);
         String word = HexFormat.of().formatHex(random);
         key = ("Bearer " + word).getBytes(StandardCharsets.US_ASCII);
-        threads =
-                new ThreadPoolExecutor(
-                        THREADS,
-                        THREADS,
-                        0,
-                        TimeUnit.SECONDS,
-                        new ArrayBlockingQueue<>(WAITING),
-                        task -> {
-                            Thread thread = new Thread(task, name);
-                            thread.setDaemon(true);
-                            return thread;
-                        });
+        threads = Threads.pool(name, THREADS, WAITING);
         server =
                 HttpServer.create(
                         new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), WAITING);
@@ -92,13 +78,7 @@ public final class ControlServer implements Closeable {
     }
 
     private void tell(String text) throws IOException {
-        Path next = told.resolveSibling(told.getFileName() + ".next");
-        Files.deleteIfExists(next);
-        Files.createFile(
-                next,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(next, text);
-        Files.move(next, told, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.publish(told, text, DurableFile.PRIVATE);
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -150,7 +130,7 @@ public final class ControlServer implements Closeable {
         byte[] body =
                 answer instanceof String text
                         ? text.getBytes(StandardCharsets.UTF_8)
-                        : JSON.writeValueAsBytes(answer);
+                        : Json.STRICT.writeValueAsBytes(answer);
         exchange.sendResponseHeaders(status, body.length);
         exchange.getResponseBody().write(body);
     }

@@ -1,8 +1,8 @@
 package io.understudy.part.round;
 
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -21,8 +21,7 @@ public final class RepeatedWork {
      * @param name of the thread
      */
     public static Closeable every(Duration pause, String name, Runnable work) {
-        ScheduledExecutorService timer =
-                Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, name));
+        ScheduledExecutorService timer = Threads.scheduler(name);
         timer.scheduleWithFixedDelay(
                 () -> {
                     try {

@@ -7,6 +7,7 @@ import io.understudy.devices.job.JobBook.End;
 import io.understudy.devices.job.JobBook.Open;
 import io.understudy.devices.job.JobBook.Work;
 import io.understudy.devices.store.SealedSettings;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
 import java.sql.SQLException;
@@ -57,7 +58,7 @@ public final class JobWorker implements Closeable {
     private final String node;
     private final BlockingQueue<Note> notes = new LinkedBlockingQueue<>();
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Thread thread = new Thread(this::run, "device-jobs");
+    private final Thread thread = Threads.create("device-jobs", this::run);
     private volatile boolean leading;
 
     /** Reports that wait to be written. Those of a lost lock are refused. */

@@ -5,6 +5,7 @@ import io.understudy.devices.inventory.DeviceTargets.Target;
 import io.understudy.devices.push.DeviceAccess;
 import io.understudy.devices.push.DeviceFinder;
 import io.understudy.devices.push.DeviceKey;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.ManyRows;
 import java.io.Closeable;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * Looks whether this node reaches each device: by SNMP with a question, elsewhere by a connection
@@ -43,8 +43,7 @@ public final class ReachRound implements Closeable {
     private final DeviceFinder finder;
     private final Clock clock;
     private final String node;
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(AT_ONCE, task -> new Thread(task, "device-reach"));
+    private final ExecutorService threads = Threads.blocking("device-reach", AT_ONCE);
 
     public ReachRound(
             Connections connections,

@@ -1,17 +1,12 @@
 package io.understudy.devices.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.understudy.json.Json;
 import io.understudy.part.store.SealedSecrets;
 import java.util.Optional;
 
 /** Settings with secrets among them, as they may stand in the database: sealed as a whole. */
 public final class SealedSettings {
-
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
     private final SealedSecrets secrets;
 
@@ -37,7 +32,7 @@ public final class SealedSettings {
     /** Returns a record without secrets, as JSON; null for null. */
     public static String write(Object settings) {
         try {
-            return settings == null ? null : JSON.writeValueAsString(settings);
+            return settings == null ? null : Json.LENIENT.writeValueAsString(settings);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("records are always JSON", e);
         }
@@ -46,7 +41,7 @@ public final class SealedSettings {
     /** Returns what {@link #write} wrote; null for null. */
     public static <T> T read(String json, Class<T> type) {
         try {
-            return json == null ? null : JSON.readValue(json, type);
+            return json == null ? null : Json.LENIENT.readValue(json, type);
         } catch (JsonProcessingException e) {
             // Its own message may quote a secret.
             throw new IllegalStateException("a row holds no " + type.getSimpleName());

@@ -21,15 +21,13 @@ import io.understudy.devices.speak.SshDoor;
 import io.understudy.devices.template.DeviceTemplate;
 import io.understudy.devices.template.DeviceTemplates;
 import io.understudy.devices.visit.Reading.Moment;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.view.SheetFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -60,20 +58,11 @@ public final class DeviceVisits implements DevicePushes, DeviceFinder, AutoClose
         this.templates = templates;
         this.limits = limits;
         this.random = random;
-        blocking = Executors.newFixedThreadPool(limits.shells(), named("device"));
-        quick = Executors.newFixedThreadPool(THREADS_FOR_AGENTS, named("agents"));
+        blocking = Threads.blocking("device", limits.shells());
+        quick = Threads.blocking("agents", THREADS_FOR_AGENTS);
         shellTurns = new Turns(limits.shells(), limits.waiting(), quick);
         agentTurns = new Turns(limits.agents(), limits.waiting(), quick);
         agents = new Agents(quick);
-    }
-
-    private static ThreadFactory named(String name) {
-        AtomicInteger number = new AtomicInteger();
-        return work -> {
-            Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     @Override

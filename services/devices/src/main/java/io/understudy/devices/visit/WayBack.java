@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.devices.intent.DeviceIntent;
 import io.understudy.devices.intent.FactDifference;
@@ -12,6 +11,7 @@ import io.understudy.devices.intent.FactDifference.Subject;
 import io.understudy.devices.intent.LoginIntent;
 import io.understudy.devices.intent.TrapIntent;
 import io.understudy.devices.snapshot.ConfigurationDelta;
+import io.understudy.json.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +33,7 @@ record WayBack(
         ConfigurationDelta delta) {
 
     private static final ObjectMapper JSON =
-            JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
+            Json.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
 
     private static final Set<Subject> TIMERS =
             Set.of(Subject.ANSWER_SECONDS, Subject.TRIES, Subject.QUIET_MINUTES);

@@ -3,9 +3,9 @@ package io.understudy.licences.product;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.understudy.json.Json;
 import io.understudy.licences.centre.SiteBook;
 import io.understudy.licences.file.SignedFile;
 import io.understudy.licences.file.SignedKind;
@@ -45,7 +45,7 @@ public final class ProductRoutes implements HttpHandler {
     private static final Pattern HOST =
             Pattern.compile("(?:\\[([0-9a-fA-F:.]{2,45})]|([\\w.-]{1,253}))(?::\\d{1,5})?");
     private static final ObjectMapper JSON =
-            JsonMapper.builder()
+            Json.builder()
                     .disable(
                             DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
                             DeserializationFeature.ACCEPT_FLOAT_AS_INT)

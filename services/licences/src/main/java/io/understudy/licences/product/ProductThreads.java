@@ -2,6 +2,7 @@ package io.understudy.licences.product;
 
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.round.RepeatedWork;
 import java.io.Closeable;
 import java.io.FilterInputStream;
@@ -11,10 +12,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,14 +39,7 @@ final class ProductThreads extends Filter implements Executor, Closeable {
 
     ProductThreads(int count, int waiting, LongSupplier nanos) {
         this.nanos = nanos;
-        this.threads =
-                new ThreadPoolExecutor(
-                        count,
-                        count,
-                        1,
-                        TimeUnit.MINUTES,
-                        new ArrayBlockingQueue<>(waiting),
-                        task -> new Thread(task, "licence-products"));
+        this.threads = Threads.pool("licence-products", count, waiting);
         threads.allowCoreThreadTimeOut(true);
         this.looks = RepeatedWork.every(LOOK_EVERY, "licence-slow-products", this::makeRoom);
     }

@@ -1,7 +1,7 @@
 package io.understudy.licences.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.json.Json;
 import io.understudy.part.store.BoundSql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,8 +14,6 @@ import java.util.Optional;
  */
 public record KeptSetting<T>(String name, Class<T> type) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Returns it; empty if it was never written. */
     public Optional<T> read(Connection connection) throws SQLException {
         Optional<String> text =
@@ -27,7 +25,7 @@ public record KeptSetting<T>(String name, Class<T> type) {
         try {
             return text.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(JSON.readValue(text.get(), type));
+                    : Optional.of(Json.STRICT.readValue(text.get(), type));
         } catch (JsonProcessingException e) {
             throw new SQLException("the setting '" + name + "' is damaged", e);
         }
@@ -50,7 +48,7 @@ public record KeptSetting<T>(String name, Class<T> type) {
                 "INSERT INTO understudy_licence_setting VALUES (?, ?)"
                         + " ON CONFLICT (name) DO UPDATE SET value = excluded.value",
                 name,
-                JSON.valueToTree(value).toString());
+                Json.STRICT.valueToTree(value).toString());
     }
 
     /** Takes it away. */

@@ -1,9 +1,9 @@
 package io.understudy.presence.ejabberd;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.understudy.json.Json;
+import io.understudy.os.threads.Threads;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -22,8 +22,6 @@ import java.util.concurrent.TimeUnit;
 public final class Ejabberd implements Closeable {
 
     private static final System.Logger LOG = System.getLogger(Ejabberd.class.getName());
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     /** A server that is silent for so long hangs. */
@@ -44,9 +42,7 @@ public final class Ejabberd implements Closeable {
      */
     public Ejabberd(ProcessBuilder command) throws IOException, InterruptedException {
         process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        Thread reader = new Thread(this::read, "presence-answers");
-        reader.setDaemon(true);
-        reader.start();
+        Threads.start("presence-answers", this::read);
         try {
             version = answer(START_LIMIT).path("version").asText();
         } catch (IOException | InterruptedException e) {
@@ -59,7 +55,7 @@ public final class Ejabberd implements Closeable {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith("{\"")) {
-                    answers.add(JSON.readTree(line));
+                    answers.add(Json.LENIENT.readTree(line));
                 } else {
                     LOG.log(System.Logger.Level.WARNING, "ejabberd says: {0}", line);
                 }
@@ -89,13 +85,14 @@ public final class Ejabberd implements Closeable {
         try {
             OutputStream orders = process.getOutputStream();
             orders.write(
-                    JSON.writeValueAsBytes(Map.of("id", ++asked, "order", order, "with", with)));
+                    Json.LENIENT.writeValueAsBytes(
+                            Map.of("id", ++asked, "order", order, "with", with)));
             orders.write('\n');
             orders.flush();
         } catch (IOException e) {
             throw ended();
         }
-        return JSON.treeToValue(answer(ANSWER_LIMIT), answer);
+        return Json.LENIENT.treeToValue(answer(ANSWER_LIMIT), answer);
     }
 
     private JsonNode answer(Duration limit) throws IOException, InterruptedException {

@@ -1,6 +1,8 @@
 package io.understudy.presence.ejabberd;
 
-import io.understudy.part.os.Setpriv;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.Account;
+import io.understudy.os.process.ChildPrefix;
 import io.understudy.presence.settings.PresenceSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,11 +18,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -121,16 +123,12 @@ public final class EjabberdFiles {
                         link(write("link.key", derived("link"))).getBytes(StandardCharsets.UTF_8));
         Path home = home();
         List<String> command =
-                Setpriv.ofHost()
-                        .prefix(
+                ChildPrefix.ofHost()
+                        .words(
+                                "ejabberd",
                                 IS_ROOT
-                                        ? List.of(
-                                                "--reuid",
-                                                ACCOUNT,
-                                                "--regid",
-                                                ACCOUNT,
-                                                "--clear-groups")
-                                        : List.of());
+                                        ? Optional.of(new Account(ACCOUNT, ACCOUNT))
+                                        : Optional.empty());
         // Schedulers that spin would take processor time from the node's lease.
         command.addAll(
                 List.of(
@@ -206,7 +204,7 @@ public final class EjabberdFiles {
         if (Files.exists(stamped) && Files.readString(stamped).equals(stamp)) {
             return modules;
         }
-        remove(modules);
+        DurableFile.removeTree(modules);
         share(Files.createDirectory(modules), "rwxr-x---");
         for (Map.Entry<String, byte[]> source : sources.entrySet()) {
             Files.write(modules.resolve(source.getKey()), source.getValue());
@@ -258,7 +256,7 @@ public final class EjabberdFiles {
      */
     private Path home() throws IOException {
         Path home = directory.resolve("own");
-        remove(home);
+        DurableFile.removeTree(home);
         Files.createDirectory(
                 home,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -292,16 +290,6 @@ public final class EjabberdFiles {
                             path.getFileSystem()
                                     .getUserPrincipalLookupService()
                                     .lookupPrincipalByGroupName(ACCOUNT));
-        }
-    }
-
-    private static void remove(Path tree) throws IOException {
-        if (Files.exists(tree)) {
-            try (Stream<Path> all = Files.walk(tree)) {
-                for (Path one : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(one);
-                }
-            }
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.understudy.presence.ejabberd;
 
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /** A command that prepares ejabberd. What it writes goes to the service's log. */
 public final class HostCommand {
@@ -18,22 +19,14 @@ public final class HostCommand {
      */
     public static void run(String what, ProcessBuilder command, Duration limit)
             throws IOException, InterruptedException {
-        Process process = command.inheritIO().redirectInput(new File("/dev/null")).start();
-        try {
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException(
-                        what
-                                + " took more than "
-                                + limit.toSeconds()
-                                + " s; see the service's log");
-            }
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
-        if (process.exitValue() != 0) {
-            throw new IOException(
-                    what + " ended with status " + process.exitValue() + "; see the service's log");
+        CommandResult result =
+                Command.of(command.inheritIO().redirectInput(new File("/dev/null"))).run(limit);
+        if (!result.succeeded()) {
+            String end =
+                    result.timedOut()
+                            ? " took more than " + limit.toSeconds() + " s"
+                            : " ended with status " + result.status();
+            throw new IOException(what + end + "; see the service's log");
         }
     }
 }

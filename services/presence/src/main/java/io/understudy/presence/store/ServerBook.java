@@ -1,6 +1,6 @@
 package io.understudy.presence.store;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.json.Json;
 import io.understudy.part.store.BoundSql;
 import io.understudy.presence.view.ServerReport;
 import java.sql.Connection;
@@ -9,8 +9,6 @@ import java.util.List;
 
 /** The servers' reports and the operators' wishes, by which either node's console knows both. */
 public final class ServerBook {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ServerBook() {}
 
@@ -38,7 +36,7 @@ public final class ServerBook {
                                         row.getBoolean(3),
                                         row.getLong(4)),
                         node,
-                        JSON.valueToTree(report).toString())
+                        Json.STRICT.valueToTree(report).toString())
                 .orElseThrow();
     }
 

@@ -6,6 +6,7 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
 import java.net.InetAddress;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -71,7 +71,7 @@ public final class OrderKeeper implements Closeable {
     private final SecureRandom random;
     private final Clock clock;
     private final String node;
-    private final ExecutorService senders = Executors.newFixedThreadPool(TOGETHER);
+    private final ExecutorService senders = Threads.blocking("radius-coa", TOGETHER);
     private Connection connection;
     private boolean failing;
 

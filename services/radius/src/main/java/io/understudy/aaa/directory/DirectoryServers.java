@@ -5,6 +5,7 @@ import com.unboundid.ldap.sdk.SimpleBindRequest;
 import io.understudy.ldap.HostNameCheck;
 import io.understudy.ldap.LdapClient;
 import io.understudy.ldap.LdapSession;
+import io.understudy.os.threads.Threads;
 import io.understudy.pki.X509Certificates;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -41,13 +41,7 @@ public final class DirectoryServers implements Closeable {
             new LdapClient(
                     new LdapClient.Options(SERVER_TIMEOUT, SERVER_TIMEOUT, HostNameCheck.LENIENT));
     private final ThreadPoolExecutor executor =
-            new ThreadPoolExecutor(
-                    THREADS,
-                    THREADS,
-                    0,
-                    TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(MAX_QUEUED),
-                    task -> new Thread(task, "radius-directory"));
+            Threads.pool("radius-directory", THREADS, MAX_QUEUED);
 
     private long lastWarningNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
 

@@ -1,15 +1,15 @@
 package io.understudy.aaa.directory;
 
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -85,22 +85,12 @@ final class NtlmAuth {
     private static String run(List<String> program, String request) throws IOException {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("--helper-protocol=ntlm-server-1", "--allow-mschapv2"));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            try (OutputStream input = process.getOutputStream()) {
-                input.write(request.getBytes(StandardCharsets.US_ASCII));
-            }
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("no answer within " + TIMEOUT_SECONDS + " s");
-            }
-            InputStream output = process.getInputStream();
-            return new String(output.readNBytes(output.available()), StandardCharsets.UTF_8);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the server is stopping", e);
-        } finally {
-            process.destroyForcibly();
+        CommandResult result =
+                Command.of(command).input(request).run(Duration.ofSeconds(TIMEOUT_SECONDS));
+        if (result.timedOut()) {
+            throw new IOException("no answer within " + TIMEOUT_SECONDS + " s");
         }
+        return result.output();
     }
 
     private static String field(String output, String name) {

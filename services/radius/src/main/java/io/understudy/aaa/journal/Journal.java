@@ -1,5 +1,6 @@
 package io.understudy.aaa.journal;
 
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ public final class Journal implements Closeable {
     private final String id;
     private final BlockingQueue<Entry> queue = new ArrayBlockingQueue<>(WAITING);
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER);
-    private final Thread writer = new Thread(this::write, "journal");
+    private final Thread writer = Threads.create("journal", this::write);
 
     private FileChannel channel;
     private long segmentStart;

@@ -1,6 +1,7 @@
 package io.understudy.aaa.journal;
 
-import io.understudy.part.os.PrivateFiles;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.part.secret.CommandMask;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -10,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
@@ -100,10 +100,7 @@ public final class JournalMasker {
             Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
             out.force(true);
         }
-        Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel names = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-            names.force(true);
-        }
+        DurableFile.rename(copy, file);
     }
 
     /** Receives a masked record, with its header, and its offset in the segment. */

@@ -2,7 +2,7 @@ package io.understudy.aaa.login;
 
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
-import io.understudy.part.os.PrivateFiles;
+import io.understudy.os.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

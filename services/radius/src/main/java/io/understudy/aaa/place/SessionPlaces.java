@@ -1,5 +1,6 @@
 package io.understudy.aaa.place;
 
+import io.understudy.os.threads.Threads;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
 import java.sql.Connection;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,10 +53,9 @@ public final class SessionPlaces implements Closeable {
     private final WritableCopy copy;
     private final Clock clock;
     private final BlockingQueue<Asked> queue = new ArrayBlockingQueue<>(WAITING);
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "places-timer"));
+    private final ScheduledExecutorService timer = Threads.scheduler("places-timer");
     private final DeviceSigns signs = new DeviceSigns();
-    private final Thread clerk = new Thread(this::work, "places");
+    private final Thread clerk = Threads.create("places", this::work);
     private volatile boolean closed;
     private volatile long away;
     private Connection connection;

@@ -1,12 +1,12 @@
 package io.understudy.aaa.policy;
 
+import io.understudy.os.threads.Threads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -27,14 +27,7 @@ public final class HostName {
     private static final BoundedCache<String, HostName> KNOWN = new BoundedCache<>();
 
     /** Its queue holds at most one lookup for each name. */
-    private static final ExecutorService RESOLVER =
-            Executors.newFixedThreadPool(
-                    THREADS,
-                    task -> {
-                        Thread thread = new Thread(task, "radius-dns");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+    private static final ExecutorService RESOLVER = Threads.blocking("radius-dns", THREADS);
 
     private final String name;
     private final CompletableFuture<Void> firstLookup =

@@ -5,6 +5,7 @@ import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecStream;
 import io.understudy.aaa.radsec.RadSecTls;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -67,9 +68,8 @@ final class HomeConnection {
 
     /** Connects, and then sends the requests that wait. */
     void start(Optional<RadSecTls> tls) {
-        Thread reader = new Thread(() -> run(tls), "radius-proxy-" + server.name());
+        Thread reader = Threads.create("radius-proxy-" + server.name(), () -> run(tls));
         // A name lookup cannot be interrupted.
-        reader.setDaemon(true);
         reader.start();
     }
 

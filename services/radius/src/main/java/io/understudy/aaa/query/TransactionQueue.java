@@ -1,5 +1,6 @@
 package io.understudy.aaa.query;
 
+import io.understudy.os.threads.Threads;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
@@ -59,8 +60,7 @@ public final class TransactionQueue implements Closeable {
         this.database = database;
         this.deadline = deadline;
         this.consequence = consequence;
-        worker = new Thread(this::serve, name);
-        worker.setDaemon(true);
+        worker = Threads.create(name, this::serve);
         worker.start();
     }
 

@@ -2,6 +2,7 @@ package io.understudy.aaa.radsec;
 
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.Device;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -91,7 +92,7 @@ public final class RadSecListener implements Closeable {
         try {
             ServerSocket server = new ServerSocket(port, MAX_CONNECTIONS, address);
             listening.put(address, server);
-            new Thread(() -> accept(server), "radsec-listener").start();
+            Threads.start("radsec-listener", () -> accept(server));
         } catch (IOException e) {
             warn("cannot listen at " + address.getHostAddress() + " yet: " + e.getMessage());
         }
@@ -119,7 +120,7 @@ public final class RadSecListener implements Closeable {
             warn(peer.getHostAddress() + " is refused: too many connections are open");
         } else if (!server.isClosed()) {
             connections.add(socket);
-            new Thread(() -> serve(socket), "radsec-client").start();
+            Threads.start("radsec-client", () -> serve(socket));
             return;
         }
         socket.close();

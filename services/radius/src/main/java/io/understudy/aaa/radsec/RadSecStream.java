@@ -2,6 +2,7 @@ package io.understudy.aaa.radsec;
 
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -22,7 +23,7 @@ public final class RadSecStream implements Closeable {
     private final DataInputStream input;
     private final OutputStream output;
     private final BlockingQueue<byte[]> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
-    private final Thread writer = new Thread(this::write, "radsec-writer");
+    private final Thread writer = Threads.create("radsec-writer", this::write);
 
     RadSecStream(Socket socket, SSLSocket tls) throws IOException {
         this.socket = socket;

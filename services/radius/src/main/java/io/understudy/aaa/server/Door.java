@@ -1,6 +1,7 @@
 package io.understudy.aaa.server;
 
 import io.understudy.aaa.packet.Packet;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +57,7 @@ final class Door implements Closeable {
         this.port = port;
         this.addresses = addresses;
         this.selector = Selector.open();
-        this.thread = new Thread(this::run, name);
+        this.thread = Threads.create(name, this::run);
         look();
     }
 

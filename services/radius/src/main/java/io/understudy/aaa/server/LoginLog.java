@@ -1,7 +1,8 @@
 package io.understudy.aaa.server;
 
 import io.understudy.aaa.journal.LoginRecord;
-import io.understudy.part.os.PrivateFiles;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.os.threads.Threads;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -26,7 +27,7 @@ final class LoginLog implements Closeable {
 
     private final Path file;
     private final BlockingQueue<LoginRecord> queue = new ArrayBlockingQueue<>(WAITING);
-    private final Thread writer = new Thread(this::write, "login-log");
+    private final Thread writer = Threads.create("login-log", this::write);
     private volatile boolean closed;
     private long lost;
     private boolean failing;

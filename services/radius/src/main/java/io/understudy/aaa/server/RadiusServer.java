@@ -42,11 +42,12 @@ import io.understudy.aaa.tacacs.TacacsServer;
 import io.understudy.aaa.tunnel.TunnelSettings;
 import io.understudy.aaa.tunnel.Tunnels;
 import io.understudy.aaa.view.RadiusStatistics;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.os.threads.Threads;
 import io.understudy.part.control.ControlServer;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
-import io.understudy.part.os.PrivateFiles;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.SealedSecrets;
@@ -69,9 +70,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -184,13 +183,7 @@ public final class RadiusServer implements MonitoredService {
             Runnable firstPolicy)
             throws IOException {
         int threads = Runtime.getRuntime().availableProcessors();
-        ThreadPoolExecutor slow =
-                new ThreadPoolExecutor(
-                        threads,
-                        threads,
-                        0,
-                        TimeUnit.SECONDS,
-                        new ArrayBlockingQueue<>(SLOW_WAITING));
+        ThreadPoolExecutor slow = Threads.pool("radius-slow", threads, SLOW_WAITING);
         open.push(slow::shutdownNow);
         AtomicReference<Tunnels> opened = new AtomicReference<>();
         Logins logins =

@@ -1,11 +1,12 @@
 package io.understudy.aaa.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.policy.UserLimit;
 import io.understudy.aaa.policy.UserTable;
-import io.understudy.part.os.PrivateFiles;
+import io.understudy.json.Json;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.part.store.SealedSecrets;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -18,7 +19,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Base64;
@@ -35,7 +35,6 @@ import java.util.zip.GZIPInputStream;
 final class SavedPolicy {
 
     private static final System.Logger LOG = System.getLogger(SavedPolicy.class.getName());
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final byte[] FORMAT =
             "understudy policy 2\n".getBytes(StandardCharsets.US_ASCII);
     private static final long MAX_GROWTH_BYTES = 4 << 20;
@@ -105,12 +104,9 @@ final class SavedPolicy {
                     snapshot,
                     Base64.getEncoder().encodeToString(snapshot.users().overflow()));
             firstDeltaBytes = channel.size();
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.rename(next, file);
         } finally {
             Files.deleteIfExists(next);
-        }
-        try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent())) {
-            directory.force(true);
         }
     }
 
@@ -125,7 +121,7 @@ final class SavedPolicy {
                         new BlockStreams.Output(Channels.newOutputStream(channel), secrets));
         writeItem(
                 out,
-                JSON.writeValueAsBytes(
+                Json.STRICT.writeValueAsBytes(
                         new Header(
                                 to.position(), shared, overflow, removed.size(), changed.size())));
         for (String name : removed) {
@@ -183,7 +179,7 @@ final class SavedPolicy {
 
     private PolicySnapshot readDelta(InputStream blocks, PolicySnapshot base) throws IOException {
         DataInputStream in = new DataInputStream(blocks);
-        Header header = JSON.readValue(readItem(in), Header.class);
+        Header header = Json.STRICT.readValue(readItem(in), Header.class);
         UserTable.Editor users = base.users().edit(limit);
         if (header.overflow() != null) {
             users.addOverflow(Base64.getDecoder().decode(header.overflow()));
@@ -225,7 +221,7 @@ final class SavedPolicy {
         InputStream plain = new ByteArrayInputStream(content);
         boolean gzip = content.length > 1 && content[0] == 0x1f && content[1] == (byte) 0x8b;
         try (InputStream json = gzip ? new GZIPInputStream(plain) : plain) {
-            return JSON.readValue(json, PolicyTables.class);
+            return Json.STRICT.readValue(json, PolicyTables.class);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.understudy.aaa.drop.DropReason;
 import io.understudy.aaa.drop.Drops;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -47,15 +47,8 @@ public final class TacacsServer implements Closeable {
     private final Map<InetAddress, ServerSocketChannel> open = new HashMap<>();
     private final Set<InetAddress> refused = new HashSet<>();
     private final Map<SocketChannel, InetAddress> connections = new ConcurrentHashMap<>();
-    private final Thread thread = new Thread(this::run, "tacacs");
-    private final ThreadPoolExecutor threads =
-            new ThreadPoolExecutor(
-                    0,
-                    MOST,
-                    10,
-                    TimeUnit.SECONDS,
-                    new SynchronousQueue<>(),
-                    task -> new Thread(task, "tacacs-device"));
+    private final Thread thread = Threads.create("tacacs", this::run);
+    private final ThreadPoolExecutor threads = Threads.unqueued("tacacs-device", MOST);
 
     /**
      * Opens the port.

@@ -1,10 +1,11 @@
 package io.understudy.aaa.tunnel;
 
+import io.understudy.os.process.Account;
+import io.understudy.os.process.Command;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** The unprivileged user, with its primary group, as which a root process runs FreeRADIUS. */
@@ -44,29 +45,10 @@ record ChildAccount(String name, String groupId) {
 
     /** Returns the short output of a command; empty if it fails. */
     static Optional<String> output(List<String> command) {
-        try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-            try {
-                if (!process.waitFor(PROBE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                    return Optional.empty();
-                }
-                byte[] output = process.getInputStream().readAllBytes();
-                return Optional.of(new String(output, StandardCharsets.UTF_8).strip());
-            } finally {
-                process.destroyForcibly();
-            }
-        } catch (IOException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        return Command.of(command).ignoreErrors().output(Duration.ofSeconds(PROBE_SECONDS));
     }
 
-    List<String> setprivOptions() {
-        return List.of("--reuid=" + name, "--regid=" + groupId, "--clear-groups");
+    Account account() {
+        return new Account(name, groupId);
     }
 }

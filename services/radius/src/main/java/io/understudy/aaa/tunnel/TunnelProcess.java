@@ -2,8 +2,9 @@ package io.understudy.aaa.tunnel;
 
 import io.understudy.aaa.certificate.RepeatedWarnings;
 import io.understudy.aaa.certificate.RevocationLists;
-import io.understudy.part.os.PrivateFiles;
-import io.understudy.part.os.Setpriv;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.os.process.ChildPrefix;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +63,7 @@ final class TunnelProcess implements Closeable {
     /** Has a permit if the child's files have changed since its last start. */
     private final Semaphore renewed = new Semaphore(0);
 
-    private final Thread keeper = new Thread(this::keep, "tunnels-process");
+    private final Thread keeper = Threads.create("tunnels-process", this::keep);
     private volatile boolean closed;
     private volatile Process process;
     private volatile long startedAt;
@@ -281,10 +282,9 @@ final class TunnelProcess implements Closeable {
     }
 
     /** With paths from its own directory it needs no right to those above. */
-    private List<String> command() {
+    private List<String> command() throws IOException {
         List<String> command =
-                Setpriv.ofHost()
-                        .prefix(account.map(ChildAccount::setprivOptions).orElse(List.of()));
+                ChildPrefix.ofHost().words("FreeRADIUS", account.map(ChildAccount::account));
         command.addAll(List.of(program.toString(), "-f", "-l", "stdout", "-d", "."));
         return command;
     }

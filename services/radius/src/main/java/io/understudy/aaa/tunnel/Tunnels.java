@@ -13,6 +13,7 @@ import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Device;
+import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -135,7 +136,7 @@ public final class Tunnels implements Closeable {
         for (int i = 0; i < LINES; i++) {
             lines[i] = new Line();
         }
-        new Thread(this::answerInner, "tunnels-inner").start();
+        Threads.start("tunnels-inner", this::answerInner);
     }
 
     /**
@@ -264,7 +265,7 @@ public final class Tunnels implements Closeable {
 
         Line() throws IOException {
             socket.setReceiveBufferSize(BUFFER_BYTES);
-            new Thread(this::receive, "tunnels-outer").start();
+            Threads.start("tunnels-outer", this::receive);
         }
 
         synchronized boolean send(Conversation conversation) {

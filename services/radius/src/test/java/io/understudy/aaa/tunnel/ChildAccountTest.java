@@ -3,6 +3,7 @@ package io.understudy.aaa.tunnel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.understudy.os.process.Account;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +20,7 @@ class ChildAccountTest {
         ChildAccount account =
                 ChildAccount.find(
                         name -> existing.contains(name) ? Optional.of("95") : Optional.empty());
-        assertEquals(
-                List.of("--reuid=" + user, "--regid=95", "--clear-groups"),
-                account.setprivOptions());
+        assertEquals(new Account(user, "95"), account.account());
     }
 
     @Test

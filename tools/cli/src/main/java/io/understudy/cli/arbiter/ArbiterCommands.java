@@ -15,7 +15,7 @@ import io.understudy.host.arbiter.FenceAgent;
 import io.understudy.host.arbiter.FenceDrill;
 import io.understudy.host.arbiter.FenceFiles;
 import io.understudy.host.arbiter.Share;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

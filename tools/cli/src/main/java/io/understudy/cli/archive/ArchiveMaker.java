@@ -1,7 +1,8 @@
 package io.understudy.cli.archive;
 
-import io.understudy.host.process.ChildPrefix;
-import java.io.File;
+import io.understudy.os.process.ChildPrefix;
+import io.understudy.os.process.Command;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -73,8 +74,7 @@ public final class ArchiveMaker implements AutoCloseable {
         this.java = java;
         this.ready = ready;
         this.jobs = List.copyOf(jobs);
-        this.thread = new Thread(this::work, "archives");
-        thread.setDaemon(true);
+        this.thread = Threads.create("archives", this::work);
     }
 
     /** Begins; returns at once. */
@@ -169,23 +169,11 @@ public final class ArchiveMaker implements AutoCloseable {
         command.addAll(prefix("nice", "-n", "19"));
         command.add(java);
         command.addAll(options);
-        File nothing = new File("/dev/null");
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectInput(nothing)
-                        .redirectOutput(nothing)
-                        .start();
-        try {
-            sacrifice(process);
-            return process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) && process.exitValue() == 0;
-        } finally {
-            process.destroyForcibly();
-        }
+        return Command.of(command).whenStarted(ArchiveMaker::sacrifice).run(LIMIT).succeeded();
     }
 
     /** Where memory runs out after all, the kernel takes this process and no other. */
-    private static void sacrifice(Process process) {
+    private static void sacrifice(ProcessHandle process) {
         try {
             Files.writeString(
                     Path.of("/proc", Long.toString(process.pid()), "oom_score_adj"), "1000");

@@ -1,13 +1,12 @@
 package io.understudy.cli.archive;
 
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,18 +77,8 @@ public record ClassArchive(Path directory, String kind, List<String> program, Li
             channel.force(true);
         }
         Files.deleteIfExists(stamp());
-        Files.move(fresh, file(), StandardCopyOption.ATOMIC_MOVE);
-        Path stamp = fresh.resolveSibling(fresh.getFileName() + ".stamp");
-        try (FileChannel channel =
-                FileChannel.open(
-                        stamp,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-            channel.force(true);
-        }
-        Files.move(stamp, stamp(), StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.swap(fresh, file());
+        DurableFile.replace(stamp(), text.getBytes(StandardCharsets.UTF_8), DurableFile.READABLE);
     }
 
     private String fingerprint() throws IOException {

@@ -10,7 +10,7 @@ import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.backup.HostFile;
 import io.understudy.cluster.backup.Passphrase;
 import io.understudy.cluster.document.SavedFile;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;

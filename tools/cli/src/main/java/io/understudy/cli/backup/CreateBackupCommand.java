@@ -12,7 +12,7 @@ import io.understudy.cluster.backup.ArchiveReader;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.cluster.backup.Passphrase;
-import io.understudy.cluster.register.DurableFile;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

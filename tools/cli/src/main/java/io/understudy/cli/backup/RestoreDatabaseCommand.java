@@ -2,7 +2,7 @@ package io.understudy.cli.backup;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.database.DatabaseLogin;
-import io.understudy.core.text.ShellWord;
+import io.understudy.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

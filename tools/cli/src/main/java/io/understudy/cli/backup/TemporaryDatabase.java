@@ -5,9 +5,10 @@ import io.understudy.cli.database.DatabaseLogin;
 import io.understudy.cluster.backup.ArchiveReader;
 import io.understudy.cluster.backup.BackupException;
 import io.understudy.cluster.backup.BackupManifest;
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.process.Child;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -32,7 +33,7 @@ final class TemporaryDatabase implements AutoCloseable {
 
     private final Path root;
     private final OfflinePostgres postgres;
-    private final Thread hook = new Thread(this::remove, "understudy-remove-database");
+    private final Thread hook = Threads.create("understudy-remove-database", this::remove);
     private volatile Child server;
 
     TemporaryDatabase(Console console, Path parent, Optional<Path> programs) throws IOException {

@@ -3,6 +3,7 @@ package io.understudy.cli.database;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
+import io.understudy.os.files.DurableFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,12 +47,9 @@ public final class DatabaseDumper {
             try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
                 write(login, format, Channels.newOutputStream(channel));
                 channel.force(true);
-                Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+                DurableFile.rename(partial, target);
             } finally {
                 Files.deleteIfExists(partial);
-            }
-            try (FileChannel directory = FileChannel.open(target.getParent())) {
-                directory.force(true);
             }
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "sql.output-failed", file, e);

@@ -4,6 +4,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.remote.NodeClient;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -60,9 +61,7 @@ final class ChatStory {
                 "demo.presence.page",
                 demo.layout().url(DemoLayout.NODES.get(0)) + "/presence/presence.html");
         console.out().flush();
-        Thread thread = new Thread(this::chat, "demo-chat");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("demo-chat", this::chat);
     }
 
     /** The service creates its tables at its first start, so this may have to wait. */

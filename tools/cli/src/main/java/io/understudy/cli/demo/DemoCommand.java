@@ -5,11 +5,12 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.node.NodeSetup;
-import io.understudy.cli.node.Output;
 import io.understudy.cli.node.Ports;
 import io.understudy.cli.show.Page;
 import io.understudy.cli.show.StatusScreen;
 import io.understudy.core.view.ClusterView;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.threads.Threads;
 import io.understudy.presence.ejabberd.EjabberdInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,7 +139,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private int run(Demo demo, long began) {
-        Thread hook = new Thread(() -> end(demo), "demo-end");
+        Thread hook = Threads.create("demo-end", () -> end(demo));
         Runtime.getRuntime().addShutdownHook(hook);
         console.say(
                 demo.layout().twoServers() ? "demo.starting-two" : "demo.starting",
@@ -268,7 +269,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private void remove(DemoLayout layout) {
         try {
-            Output.remove(layout.directory());
+            DurableFile.removeTree(layout.directory());
         } catch (IOException e) {
             console.show(console.failure(ExitCode.FAILED, "demo.directory", layout.directory(), e));
         }

@@ -3,9 +3,10 @@ package io.understudy.cli.demo;
 import io.understudy.cli.Console;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.node.StartupProgress;
-import io.understudy.core.text.ShellWord;
 import io.understudy.host.guard.Registry;
 import io.understudy.host.process.StopMarker;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,8 +59,7 @@ final class DemoMember {
                         "--config",
                         layout.nodeFile(name).toString(),
                         "--of-demo"));
-        this.keeper = new Thread(this::keep, "demo-" + name);
-        keeper.setDaemon(true);
+        this.keeper = Threads.create("demo-" + name, this::keep);
     }
 
     String name() {

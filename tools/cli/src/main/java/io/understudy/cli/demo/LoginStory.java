@@ -3,6 +3,7 @@ package io.understudy.cli.demo;
 import io.understudy.aaa.device.AccessSwitch;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -207,9 +208,7 @@ final class LoginStory {
 
     /** Has the switch work from now on, until the process ends. */
     void goOn() {
-        Thread thread = new Thread(this::work, "demo-switch");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("demo-switch", this::work);
     }
 
     private void work() {

@@ -8,6 +8,7 @@ import io.understudy.cli.remote.NodeClient;
 import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.client.LicenceClient;
 import io.understudy.licences.wire.ProductRefusal;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -150,9 +151,7 @@ final class ProductStory {
 
     /** Has the products work from now on, until the process ends. */
     void goOn() {
-        Thread thread = new Thread(this::work, "demo-products");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("demo-products", this::work);
     }
 
     private void work() {

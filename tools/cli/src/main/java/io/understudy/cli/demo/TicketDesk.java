@@ -2,6 +2,7 @@ package io.understudy.cli.demo;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * The demo's service: hands out tickets and keeps them in the instance's database. {@code POST
@@ -45,7 +45,8 @@ public final class TicketDesk {
                         : TicketStore.cold(Path.of(arguments[2], System.getenv("UNDERSTUDY_NODE")));
         HttpServer server = new TicketDesk(store).open(address);
         // A JVM that ends waits 300 ms for threads inside system calls, as one that listens is.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> server.stop(0), "ticket-desk-end"));
+        Runtime.getRuntime()
+                .addShutdownHook(Threads.create("ticket-desk-end", () -> server.stop(0)));
     }
 
     private static TicketStore store(Map<String, String> environment) {
@@ -68,8 +69,7 @@ public final class TicketDesk {
 
     HttpServer open(InetSocketAddress address) throws IOException {
         HttpServer server = HttpServer.create(address, 64);
-        ExecutorService threads =
-                Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "ticket-desk"));
+        ExecutorService threads = Threads.blocking("ticket-desk", THREADS);
         server.setExecutor(threads);
         server.createContext("/health", exchange -> answer(exchange, 200, "open\n"));
         server.createContext("/tickets", this::tickets);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeOptions;
-import io.understudy.core.text.ShellWord;
+import io.understudy.text.ShellWord;
 
 /** Prints the configuration history of one device. */
 final class DeviceHistory {

@@ -2,9 +2,9 @@ package io.understudy.cli.explain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.record.EarlierLines;
 import io.understudy.core.record.Recorded;
+import io.understudy.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,6 @@ import java.util.function.ObjIntConsumer;
 /** A file of recorded decisions: a node's own, or one that was exported; one JSON line each. */
 final class DecisionFile {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, Object>> TREE = new TypeReference<>() {};
 
     private DecisionFile() {}
@@ -38,7 +37,7 @@ final class DecisionFile {
             for (String text = in.readLine(); text != null; text = in.readLine()) {
                 number++;
                 try {
-                    Map<String, Object> tree = JSON.readValue(text, TREE);
+                    Map<String, Object> tree = Json.STRICT.readValue(text, TREE);
                     if (tree != null && tree.containsKey("event") && !earlier.take(tree)) {
                         line.accept(Recorded.of(tree), number);
                     }

@@ -2,7 +2,6 @@ package io.understudy.cli.explain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
@@ -13,6 +12,7 @@ import io.understudy.core.record.Recorded;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.DecisionsView;
 import io.understudy.core.view.ExplanationView;
+import io.understudy.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +38,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "explain")
 public final class ExplainCommand extends RemoteCommand {
-
-    private static final ObjectMapper LINES = new ObjectMapper();
 
     @Parameters(paramLabel = "INSTANCE", arity = "0..1", descriptionKey = "INSTANCE")
     private String instance;
@@ -173,11 +171,11 @@ public final class ExplainCommand extends RemoteCommand {
         head.put("instance", one);
         head.put("at", time.toString());
         try {
-            text.add(LINES.writeValueAsString(head));
+            text.add(Json.STRICT.writeValueAsString(head));
             for (DecisionsView.OfNode of : view.nodes()) {
                 Object last = null;
                 for (Map<String, Object> line : of.lines()) {
-                    text.add(LINES.writeValueAsString(goingOn(last, line)));
+                    text.add(Json.STRICT.writeValueAsString(goingOn(last, line)));
                     last = line.get("number");
                 }
             }

@@ -1,5 +1,6 @@
 package io.understudy.cli.hostname;
 
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -40,9 +41,7 @@ public final class OwnName {
 
     static boolean resolves(Callable<InetAddress> lookUp, Duration limit) {
         FutureTask<InetAddress> answer = new FutureTask<>(lookUp);
-        Thread thread = new Thread(answer, "own-name");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("own-name", answer);
         try {
             answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
             return true;

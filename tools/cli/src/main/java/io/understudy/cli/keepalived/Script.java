@@ -1,6 +1,6 @@
 package io.understudy.cli.keepalived;
 
-import io.understudy.core.text.ShellWord;
+import io.understudy.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,14 +1,12 @@
 package io.understudy.cli.node;
 
-import java.io.BufferedReader;
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Payara Server's own command line tool, run as a child process. */
 final class Asadmin {
@@ -42,51 +40,15 @@ final class Asadmin {
         command.addAll(List.of("-jar", jar(home).toString()));
         command.addAll(List.of("--interactive=false"));
         command.addAll(arguments);
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
-                        .start();
-        Thread limit = endAfter(process);
-        List<String> lines = new ArrayList<>();
-        try (BufferedReader reader =
-                new BufferedReader(
-                        new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            String line;
-            while ((line = reader.readLine()) != null) {
-                lines.add(line.strip());
-            }
-            int status = process.waitFor();
-            if (status != 0) {
-                throw new IOException(
-                        "asadmin exited with status " + status + ": " + String.join(" ", lines));
-            }
-            return lines;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while asadmin ran", e);
-        } finally {
-            process.destroyForcibly();
-            limit.interrupt();
+        CommandResult result = Command.of(command).run(LIMIT);
+        List<String> lines = result.output().lines().map(String::strip).toList();
+        if (!result.succeeded()) {
+            throw new IOException(
+                    "asadmin exited with status "
+                            + result.status()
+                            + ": "
+                            + String.join(" ", lines));
         }
-    }
-
-    /** Ends the process when the limit is over; so the reading of its output ends too. */
-    private static Thread endAfter(Process process) {
-        Thread thread =
-                new Thread(
-                        () -> {
-                            try {
-                                if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                                    process.destroyForcibly();
-                                }
-                            } catch (InterruptedException over) {
-                                return;
-                            }
-                        },
-                        "asadmin-limit");
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return lines;
     }
 }

@@ -3,8 +3,9 @@ package io.understudy.cli.node;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.ShellWord;
 import io.understudy.host.guard.GuardSocket;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -162,16 +163,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Written beside and renamed: a cut leaves no half file that the next start would believe. */
     private static void createFile(Path file, String content) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(fresh);
-        try (FileChannel channel =
-                FileChannel.open(
-                        fresh,
-                        EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(OWN_FILE))) {
-            write(channel, content);
-        }
-        Files.move(fresh, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.replace(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void write(FileChannel channel, String text) throws IOException {

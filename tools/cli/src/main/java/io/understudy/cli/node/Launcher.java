@@ -18,6 +18,7 @@ import io.understudy.host.port.HostPorts;
 import io.understudy.host.port.PortGate;
 import io.understudy.host.systemd.OwnUnit;
 import io.understudy.host.systemd.ServiceManager;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -208,7 +209,7 @@ final class Launcher {
         Supervisor supervisor = new Supervisor(role);
         ServiceManager manager = keep(ServiceManager.of(console.environment()));
         manager.watch(ready, going, console.messages().text("node.ready", setup.node().name()));
-        Thread hook = new Thread(() -> stop(supervisor, manager), "stop");
+        Thread hook = Threads.create("stop", () -> stop(supervisor, manager));
         Runtime.getRuntime().addShutdownHook(hook);
         if (manner.ofDemo()) {
             endWithParent();
@@ -249,7 +250,8 @@ final class Launcher {
     /** The demo holds the other end of standard input; its end, however it came, is our end. */
     private static void endWithParent() {
         Thread watch =
-                new Thread(
+                Threads.create(
+                        "parent",
                         () -> {
                             try {
                                 while (System.in.read() >= 0) {
@@ -259,9 +261,7 @@ final class Launcher {
                                 LOG.log(System.Logger.Level.DEBUG, "the parent is gone", e);
                             }
                             System.exit(ExitCode.DONE);
-                        },
-                        "parent");
-        watch.setDaemon(true);
+                        });
         watch.start();
     }
 

@@ -4,9 +4,11 @@ import io.understudy.cli.Console;
 import io.understudy.cli.hostname.OwnName;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.host.guard.Guard;
-import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.StopMarker;
 import io.understudy.host.systemd.OwnUnit;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -74,7 +76,7 @@ record NodeRole(
     @Override
     public Process start() throws IOException {
         new StopMarker(data.path()).clear();
-        Output.remove(data.run().resolve("tmp"));
+        DurableFile.removeTree(data.run().resolve("tmp"));
         List<String> command = server.command(ownName());
         ProcessBuilder.Redirect output = Output.to(output(data));
         lastError.mark();
@@ -99,9 +101,7 @@ record NodeRole(
         ProcessId.of(process.pid()).ifPresent(guard::jvmStarted);
         console.say("node.started", setup.node().name(), process.pid(), setup.url());
         Optional<LogWatch> log = watchLog();
-        Thread watch = new Thread(() -> watchStart(process, log), "start-watch");
-        watch.setDaemon(true);
-        watch.start();
+        Threads.start("start-watch", () -> watchStart(process, log));
     }
 
     /**

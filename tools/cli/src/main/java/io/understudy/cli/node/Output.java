@@ -24,16 +24,4 @@ public final class Output {
         File target = file.toFile();
         return ProcessBuilder.Redirect.appendTo(target);
     }
-
-    /** Removes a directory of temporary files with all it holds; a missing one is fine. */
-    public static void remove(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (var all = Files.walk(directory)) {
-            for (Path path : all.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        }
-    }
 }

@@ -3,6 +3,7 @@ package io.understudy.cli.node;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -122,7 +123,7 @@ final class PayaraServer implements AppServer {
             Files.createDirectory(domains, own);
         }
         Path fresh = domains.resolve(".new");
-        Output.remove(fresh);
+        DurableFile.removeTree(fresh);
         Files.createDirectory(fresh, own);
         Path passwords = writePasswords();
         asadmin.run(
@@ -139,7 +140,7 @@ final class PayaraServer implements AppServer {
                         domain.getFileName().toString()));
         withoutBroker(fresh.resolve(domain.getFileName()).resolve("config/domain.xml"));
         Files.move(fresh.resolve(domain.getFileName()), domain);
-        Output.remove(fresh);
+        DurableFile.removeTree(fresh);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.understudy.cli.node;
 
+import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,7 +38,7 @@ final class StartupResponder implements AutoCloseable {
     private final byte[] response;
     private final Deque<SocketChannel> clients = new ArrayDeque<>();
     private final ByteBuffer discarded = ByteBuffer.allocate(8192);
-    private final Thread thread = new Thread(this::run, "startup-responder");
+    private final Thread thread = Threads.create("startup-responder", this::run);
     private volatile boolean closed;
 
     private StartupResponder(String node) throws IOException {

@@ -3,7 +3,8 @@ package io.understudy.cli.node;
 import io.understudy.cli.Console;
 import io.understudy.cli.archive.ClassArchive;
 import io.understudy.host.guard.Registry;
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.ProcessId;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ record WitnessRole(
 
     @Override
     public Process start() throws IOException {
-        Output.remove(data.run().resolve("tmp"));
+        DurableFile.removeTree(data.run().resolve("tmp"));
         ServerCommand parts = new ServerCommand(setup, distribution);
         ProcessBuilder.Redirect output = Output.to(log(data));
         lastError.mark();

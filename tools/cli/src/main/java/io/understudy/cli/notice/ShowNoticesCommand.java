@@ -5,9 +5,9 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
-import io.understudy.core.text.Messages;
 import io.understudy.core.view.NoticesView;
 import io.understudy.core.view.NoticesView.Reached;
+import io.understudy.text.Messages;
 import picocli.CommandLine.Command;
 
 /** {@code understudy notices show}: who is told, and whether that arrives. */

@@ -1,10 +1,10 @@
 package io.understudy.cli.remote;
 
+import io.understudy.os.files.DurableFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ public final class Endpoints {
         Files.createDirectories(file.getParent());
         Path fresh = Files.createTempFile(file.getParent(), "endpoints", ".new");
         Files.write(fresh, lines);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.swap(fresh, file);
         return () -> {
             if (Files.isRegularFile(file) && Files.readAllLines(file).equals(lines)) {
                 Files.delete(file);

@@ -1,7 +1,6 @@
 package io.understudy.cli.remote;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -13,6 +12,7 @@ import io.understudy.cli.trust.Authorities;
 import io.understudy.cli.trust.TlsFailures;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.config.parse.SavedText;
+import io.understudy.json.Json;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -45,9 +45,7 @@ public final class NodeClient {
 
     /** Reads and writes the bodies; also for {@code --json}. */
     public static final ObjectMapper JSON =
-            new ObjectMapper()
-                    .configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false)
-                    .enable(SerializationFeature.INDENT_OUTPUT);
+            Json.lenientBuilder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(15);

@@ -8,11 +8,11 @@ import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.explain.Protections;
-import io.understudy.core.text.ShellWord;
 import io.understudy.core.view.ProtectionView;
 import io.understudy.host.arbiter.ArbiterCheck;
 import io.understudy.host.arbiter.Share;
-import io.understudy.host.process.PhrasedException;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.ShellWord;
 import java.nio.file.Path;
 
 /** Describes and tests the arbiter of a host that is about to become a member. */

@@ -4,18 +4,20 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.Distribution;
 import io.understudy.core.config.node.NodeConfiguration.Role;
-import io.understudy.core.text.ShellWord;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The files that make a host a member, and the unit that starts it. */
@@ -78,17 +80,7 @@ final class HostFiles {
 
     /** Writes a file that is there whole or not at all. */
     void put(Path file, String text, Set<PosixFilePermission> permissions) throws IOException {
-        Path fresh =
-                Files.createTempFile(
-                        directory, ".new", "", PosixFilePermissions.asFileAttribute(OWNER));
-        try {
-            Files.write(fresh, text.getBytes(StandardCharsets.UTF_8));
-            Files.setPosixFilePermissions(fresh, permissions);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            // A full disk leaves no half of a secret behind.
-            Files.deleteIfExists(fresh);
-        }
+        DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8), permissions);
     }
 
     /** Writes a file that everybody may read. */
@@ -141,19 +133,9 @@ final class HostFiles {
     private static void systemctl(String... arguments) throws IOException {
         List<String> command = new java.util.ArrayList<>(List.of("systemctl", "--quiet"));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            process.getOutputStream().close();
-            String said =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(SYSTEMCTL_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IOException(String.join(" ", command) + ": " + said.strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new java.io.InterruptedIOException(String.join(" ", command));
-        } finally {
-            process.destroy();
+        CommandResult result = Command.of(command).run(Duration.ofSeconds(SYSTEMCTL_SECONDS));
+        if (!result.succeeded()) {
+            throw new IOException(String.join(" ", command) + ": " + result.output().strip());
         }
     }
 }

@@ -14,7 +14,7 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.join.JoinCode;
 import io.understudy.core.join.JoinDoor;
 import io.understudy.core.join.OpenSeat;
-import io.understudy.core.text.ShellWord;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.join.OpenSeat;
-import io.understudy.core.text.ShellWord;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

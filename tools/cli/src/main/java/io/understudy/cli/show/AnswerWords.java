@@ -17,14 +17,14 @@ import java.util.Optional;
 public final class AnswerWords {
 
     private final CommandTexts messages;
-    private final io.understudy.core.text.Messages shared;
+    private final io.understudy.text.Messages shared;
 
     /**
      * @param messages the command's texts; the shared ones come in the same language
      */
     public AnswerWords(CommandTexts messages) {
         this.messages = messages;
-        this.shared = io.understudy.core.text.Messages.in(messages.locale());
+        this.shared = io.understudy.text.Messages.in(messages.locale());
     }
 
     /** Returns the word for {@code name} of the family {@code kind}; a dash for null. */

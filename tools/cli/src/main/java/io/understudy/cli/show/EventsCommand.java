@@ -2,7 +2,6 @@ package io.understudy.cli.show;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -10,6 +9,7 @@ import io.understudy.cli.remote.EventLines;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.view.EventView;
+import io.understudy.json.Json;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +29,6 @@ public final class EventsCommand extends RemoteCommand {
     private static final Duration SILENCE = Duration.ofSeconds(15);
 
     /** One event a line: programs that read along want it so. */
-    private static final ObjectMapper LINES = new ObjectMapper();
-
     @Mixin private EventFilterOptions filter;
 
     @Option(names = "--follow")
@@ -79,10 +77,10 @@ public final class EventsCommand extends RemoteCommand {
         try (EventLines stream = client.stream("/api/v1/events/stream?after=" + last + wanted)) {
             Optional<String> data = stream.next(SILENCE);
             while (data.isPresent()) {
-                JsonNode one = LINES.readTree(data.get());
+                JsonNode one = Json.STRICT.readTree(data.get());
                 reached = Math.max(reached, one.path("number").asLong());
                 if (reached > last) {
-                    show(client, LINES.createArrayNode().add(one));
+                    show(client, Json.STRICT.createArrayNode().add(one));
                 }
                 data = stream.next(SILENCE);
             }
@@ -110,7 +108,7 @@ public final class EventsCommand extends RemoteCommand {
 
     private static String compact(JsonNode event) {
         try {
-            return LINES.writeValueAsString(event);
+            return Json.STRICT.writeValueAsString(event);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("read as JSON and not writable as JSON", e);
         }

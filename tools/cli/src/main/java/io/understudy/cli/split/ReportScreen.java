@@ -2,11 +2,11 @@ package io.understudy.cli.split;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.core.text.SingleLine;
 import io.understudy.core.view.SplitReport;
 import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitReport.SplitOutcome;
 import io.understudy.core.view.SplitReport.SplitTable;
+import io.understudy.text.SingleLine;
 
 /** Prints a comparison. Names and rows are escaped, since they may contain control characters. */
 record ReportScreen(Console console, SplitReport report) {

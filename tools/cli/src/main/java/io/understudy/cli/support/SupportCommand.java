@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -101,13 +100,11 @@ public final class SupportCommand extends RemoteCommand {
         }
         Path said = Files.createTempFile("understudy-journal", ".txt");
         try {
-            Process journal =
+            ProcessBuilder journal =
                     new ProcessBuilder(JOURNAL)
                             .redirectErrorStream(true)
-                            .redirectOutput(said.toFile())
-                            .start();
-            if (!journal.waitFor(ANSWER.toSeconds(), TimeUnit.SECONDS)) {
-                journal.destroyForcibly();
+                            .redirectOutput(said.toFile());
+            if (io.understudy.os.process.Command.of(journal).run(ANSWER).timedOut()) {
                 Trouble late = new Trouble(Trouble.Kind.LATE, "");
                 missing.put("journal", late.phrase().in(console.messages().locale()));
             }

@@ -1,6 +1,6 @@
 package io.understudy.cli.text;
 
-import io.understudy.core.text.MergedBundle;
+import io.understudy.text.MergedBundle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.membership.MembershipPhase;
-import io.understudy.core.text.Heard;
+import io.understudy.text.Heard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.understudy.core.config.address;
 
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.understudy.core.config.database;
 
 import io.understudy.core.config.parse.ConfigSyntax;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;

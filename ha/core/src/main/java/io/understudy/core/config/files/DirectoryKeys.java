@@ -3,7 +3,7 @@ package io.understudy.core.config.files;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

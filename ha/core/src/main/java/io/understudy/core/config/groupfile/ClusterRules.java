@@ -13,7 +13,7 @@ import io.understudy.core.config.groupfile.GroupFile.Located;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

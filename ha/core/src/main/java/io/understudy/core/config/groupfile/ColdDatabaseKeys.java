@@ -10,7 +10,7 @@ import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -13,7 +13,7 @@ import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;

@@ -18,8 +18,8 @@ import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKeys;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
 import io.understudy.core.timing.Timers;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.understudy.core.config.groupfile;
 import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.node.NodeConfiguration.Role;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

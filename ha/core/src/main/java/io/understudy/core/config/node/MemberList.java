@@ -7,7 +7,7 @@ import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.understudy.core.config.node;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.understudy.core.config.parse;
 
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Nearest;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Nearest;
+import io.understudy.text.Phrase;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.understudy.core.config.parse;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 
 /**

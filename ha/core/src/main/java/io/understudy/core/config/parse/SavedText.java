@@ -1,8 +1,8 @@
 package io.understudy.core.config.parse;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.encoding.EncodingDetector;
 import io.understudy.encoding.TextEncoding;
+import io.understudy.text.Phrase;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

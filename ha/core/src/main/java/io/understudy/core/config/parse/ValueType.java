@@ -1,7 +1,7 @@
 package io.understudy.core.config.parse;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.core.time.DurationText;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

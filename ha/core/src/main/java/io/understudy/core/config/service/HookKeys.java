@@ -5,7 +5,7 @@ import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.core.config.service.Hook.Moment;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

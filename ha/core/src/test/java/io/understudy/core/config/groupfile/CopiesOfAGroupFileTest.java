@@ -17,7 +17,7 @@ import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

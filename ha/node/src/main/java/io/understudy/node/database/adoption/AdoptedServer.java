@@ -2,19 +2,19 @@ package io.understudy.node.database.adoption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.database.DatabaseConfiguration.Engine;
-import io.understudy.core.text.Phrase;
-import io.understudy.core.text.ShellWord;
 import io.understudy.host.child.Children;
-import io.understudy.host.process.PhrasedException;
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.process.ProcessTable;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.DatabaseWork;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.CopyProcesses;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
+import io.understudy.text.Phrase;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

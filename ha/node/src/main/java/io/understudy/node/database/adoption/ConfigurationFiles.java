@@ -2,8 +2,8 @@ package io.understudy.node.database.adoption;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.host.process.Account;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.Account;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

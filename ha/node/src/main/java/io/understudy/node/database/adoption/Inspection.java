@@ -2,14 +2,14 @@ package io.understudy.node.database.adoption;
 
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.database.DatabaseConfiguration;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.child.Children;
-import io.understudy.host.process.Account;
-import io.understudy.host.process.CommandResult;
 import io.understudy.host.process.Launch;
-import io.understudy.host.process.PhrasedException;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.SetAsideCopies;
+import io.understudy.os.process.Account;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.understudy.node.database.adoption;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.DatabaseEvent;
 import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.PeriodicTask;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

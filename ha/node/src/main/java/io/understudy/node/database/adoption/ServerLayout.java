@@ -3,11 +3,11 @@ package io.understudy.node.database.adoption;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.config.database.Adoption;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Engine;
-import io.understudy.host.process.Account;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.Account;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package io.understudy.node.database.adoption;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package io.understudy.node.database.adoption;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.ShellWord;
 import io.understudy.host.child.Children;
-import io.understudy.host.process.CommandResult;
 import io.understudy.host.process.Launch;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.CommandResult;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

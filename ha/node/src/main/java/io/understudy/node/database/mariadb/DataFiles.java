@@ -2,13 +2,12 @@ package io.understudy.node.database.mariadb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.lease.Epoch;
 import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,8 +88,7 @@ record DataFiles(CopyDirectory directory) {
     /** Must be on disk before the copy acknowledges anything: from now on its relay log counts. */
     void becomesReplica() throws IOException {
         if (Files.exists(file(PRIMARY))) {
-            Files.move(file(PRIMARY), file(FORMER_PRIMARY), StandardCopyOption.ATOMIC_MOVE);
-            DurableFile.syncDirectory(directory.data());
+            DurableFile.rename(file(PRIMARY), file(FORMER_PRIMARY));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.understudy.node.database.mariadb;
 
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.process.ChildKind;
 import io.understudy.node.database.CommandGate;
 import io.understudy.node.database.DatabaseException;
@@ -12,6 +11,7 @@ import io.understudy.node.database.Upstream;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.Retention;
 import io.understudy.node.database.storage.SplitCopies;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.understudy.node.database.mariadb;
 
 import io.understudy.core.database.DatabaseRole;
-import io.understudy.core.text.Phrase;
-import io.understudy.core.text.UncopiedTables;
+import io.understudy.core.database.UncopiedTables;
 import io.understudy.node.database.DatabaseEvents;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.DegradedCondition;
 import io.understudy.node.database.PeriodicTask;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

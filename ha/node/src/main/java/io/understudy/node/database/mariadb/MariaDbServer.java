@@ -2,18 +2,18 @@ package io.understudy.node.database.mariadb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.Child;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.CommandResult;
 import io.understudy.host.process.Launch;
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.process.ProcessTree;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.adoption.AdoptedServer;
 import io.understudy.node.database.storage.CopyProcesses;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTree;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.understudy.node.database.mariadb;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.adoption.RepairTask;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

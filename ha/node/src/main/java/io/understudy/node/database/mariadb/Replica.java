@@ -1,10 +1,10 @@
 package io.understudy.node.database.mariadb;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.host.process.ChildKind;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.adoption.AdoptedServer;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -10,6 +10,7 @@ import io.understudy.node.database.adoption.ConfigurationFiles;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.SetAsideCopies;
 import io.understudy.node.database.storage.SplitCopies;
+import io.understudy.os.files.DurableFile;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -184,7 +185,7 @@ final class SeedTransfer {
                                     "--prepare",
                                     "--target-dir=" + incoming)));
         } catch (IOException e) {
-            CopyDirectory.delete(incoming);
+            DurableFile.removeTree(incoming);
             throw new DatabaseException(
                     "%s could not be copied from the primary (%s); it is tried again"
                             .formatted(place, e.getMessage()),

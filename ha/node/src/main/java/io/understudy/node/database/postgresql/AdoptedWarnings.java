@@ -1,7 +1,7 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

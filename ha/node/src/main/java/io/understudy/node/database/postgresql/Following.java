@@ -1,9 +1,9 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.CommandGate;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

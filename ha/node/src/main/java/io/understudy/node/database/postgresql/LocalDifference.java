@@ -1,8 +1,8 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.core.text.Phrase;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.Upstream;
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

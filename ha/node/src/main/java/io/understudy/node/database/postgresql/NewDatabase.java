@@ -1,10 +1,10 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.host.process.CommandResult;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.Retention;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.CommandResult;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.adoption.AdoptedServer;
 import io.understudy.node.database.adoption.RepairTask;
+import io.understudy.os.process.CommandResult;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

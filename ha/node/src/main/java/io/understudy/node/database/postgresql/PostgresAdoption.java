@@ -3,7 +3,7 @@ package io.understudy.node.database.postgresql;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.DatabasePlace;
 import io.understudy.node.database.adoption.AdoptedServer;
-import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ record PostgresAdoption(DatabasePlace place, AdoptedServer host, SiteConfigurati
                     try (Stream<Path> slots = Files.list(data().resolve("pg_replslot"))) {
                         for (Path slot : slots.toList()) {
                             if (slot.getFileName().toString().startsWith("understudy_")) {
-                                CopyDirectory.delete(slot);
+                                DurableFile.removeTree(slot);
                             }
                         }
                     }

@@ -1,15 +1,14 @@
 package io.understudy.node.database.postgresql;
 
 import io.understudy.node.database.DatabaseException;
-import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.BufferedInputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -23,7 +22,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,7 +47,6 @@ public record PostgresBinaries(Path directory) {
     private static final String COMPLETE = "complete";
     private static final Duration TAR_LIMIT = Duration.ofSeconds(60);
     private static final Duration VERSION_LIMIT = Duration.ofSeconds(5);
-    private static final int MOST_SAID = 4096;
     private static final Pattern VERSION =
             Pattern.compile("\\(PostgreSQL\\) ([0-9]{1,9}(?:\\.[0-9]{1,9})*)");
 
@@ -95,26 +92,13 @@ public record PostgresBinaries(Path directory) {
      * @throws IOException if they cannot be run
      */
     public String version() throws IOException, InterruptedException {
-        Process asked =
-                new ProcessBuilder(postgres().toString(), "--version")
-                        .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                        .redirectErrorStream(true)
-                        .start();
-        try {
-            if (!asked.waitFor(VERSION_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException(postgres() + " does not say its version");
-            }
-            String said =
-                    new String(
-                            asked.getInputStream().readNBytes(MOST_SAID), StandardCharsets.UTF_8);
-            Matcher version = VERSION.matcher(said);
-            if (asked.exitValue() != 0 || !version.find()) {
-                throw new IOException(postgres() + " says: " + said.strip());
-            }
-            return version.group(1);
-        } finally {
-            asked.destroyForcibly();
+        CommandResult result = Command.of(postgres().toString(), "--version").run(VERSION_LIMIT);
+        Matcher version = VERSION.matcher(result.output());
+        if (!result.succeeded() || !version.find()) {
+            throw new IOException(
+                    postgres() + " does not report its version: " + result.lastLine());
         }
+        return version.group(1);
     }
 
     /** Returns {@code bin/postgres}. */
@@ -150,7 +134,7 @@ public record PostgresBinaries(Path directory) {
     private static void unpack(Path cache, Path directory) throws IOException {
         Path fresh = Files.createTempDirectory(cache, "unpacking-");
         if (!unpackByTar(fresh)) {
-            CopyDirectory.delete(fresh);
+            DurableFile.removeTree(fresh);
             Files.createDirectories(fresh);
             unpackHere(fresh);
         }
@@ -158,42 +142,21 @@ public record PostgresBinaries(Path directory) {
         // Temporary directories are private; the databases' account must get in.
         Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwxr-xr-x"));
         try {
-            Files.move(fresh, directory, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.swap(fresh, directory);
         } catch (FileAlreadyExistsException | DirectoryNotEmptyException another) {
             // Another process has unpacked the same archive meanwhile.
-            CopyDirectory.delete(fresh);
+            DurableFile.removeTree(fresh);
         }
     }
 
     /** By the host's tar and xz, where they are: in a third of the time that it takes here. */
     private static boolean unpackByTar(Path fresh) throws IOException {
-        Process tar;
-        try {
-            tar =
-                    new ProcessBuilder("tar", "-x", "-J", "--no-same-owner", "-f", "-")
-                            .directory(fresh.toFile())
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-        } catch (IOException noTar) {
-            return false;
-        }
-        try (InputStream archive = open();
-                OutputStream in = tar.getOutputStream()) {
-            archive.transferTo(in);
-        } catch (IOException noXz) {
-            tar.destroyForcibly();
-            return false;
-        }
-        try {
-            if (!tar.waitFor(TAR_LIMIT.toSeconds(), TimeUnit.SECONDS) || tar.exitValue() != 0) {
-                tar.destroyForcibly();
+        Command tar =
+                Command.of("tar", "-x", "-J", "--no-same-owner", "-C", fresh.toString(), "-f", "-");
+        try (InputStream archive = open()) {
+            if (tar.input(archive).output(TAR_LIMIT).isEmpty()) {
                 return false;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            tar.destroyForcibly();
-            return false;
         }
         try (Stream<Path> all = Files.walk(fresh)) {
             for (Path path : all.filter(p -> !Files.isSymbolicLink(p)).toList()) {

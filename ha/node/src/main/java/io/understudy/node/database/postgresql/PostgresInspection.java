@@ -1,11 +1,11 @@
 package io.understudy.node.database.postgresql;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
-import io.understudy.core.text.Phrase;
-import io.understudy.host.process.CommandResult;
-import io.understudy.host.process.PhrasedException;
 import io.understudy.node.database.adoption.ConfigurationFiles;
 import io.understudy.node.database.adoption.Inspection;
+import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

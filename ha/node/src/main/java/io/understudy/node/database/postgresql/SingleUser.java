@@ -1,7 +1,7 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.host.process.CommandResult;
 import io.understudy.node.database.DatabaseException;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

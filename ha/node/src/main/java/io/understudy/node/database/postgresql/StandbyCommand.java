@@ -1,6 +1,5 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.process.ChildKind;
 import io.understudy.node.database.CommandGate;
@@ -14,6 +13,7 @@ import io.understudy.node.database.adoption.ConfigurationFiles;
 import io.understudy.node.database.storage.CopyDirectory;
 import io.understudy.node.database.storage.Retention;
 import io.understudy.node.database.storage.SplitCopies;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

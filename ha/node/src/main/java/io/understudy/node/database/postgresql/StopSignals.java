@@ -1,7 +1,7 @@
 package io.understudy.node.database.postgresql;
 
-import io.understudy.host.process.ProcessId;
 import io.understudy.host.process.ReadySignal;
+import io.understudy.os.process.ProcessId;
 import java.io.IOException;
 
 /**

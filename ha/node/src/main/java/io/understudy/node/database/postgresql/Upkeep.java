@@ -1,7 +1,7 @@
 package io.understudy.node.database.postgresql;
 
 import io.understudy.core.database.DatabaseRole;
-import io.understudy.core.text.UncopiedTables;
+import io.understudy.core.database.UncopiedTables;
 import io.understudy.host.process.ChildKind;
 import io.understudy.node.database.CommandGate;
 import io.understudy.node.database.DatabaseException;

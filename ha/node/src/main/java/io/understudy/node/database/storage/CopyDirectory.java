@@ -1,18 +1,12 @@
 package io.understudy.node.database.storage;
 
-import io.understudy.cluster.register.DurableFile;
-import io.understudy.core.text.ShellWord;
-import io.understudy.host.process.Account;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.Account;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -198,7 +192,7 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
 
     /** Makes an empty {@code data.incoming} that belongs to the databases' account. */
     public Path freshIncoming() throws IOException {
-        delete(incoming());
+        DurableFile.removeTree(incoming());
         Files.createDirectories(incoming(), permissions("rwx------"));
         own(incoming());
         return incoming();
@@ -280,7 +274,7 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
     public void prune() throws IOException {
         for (Path path : SetAsideCopies.directories(data.getParent())) {
             if (path.getFileName().toString().startsWith(droppedPrefix())) {
-                delete(path);
+                DurableFile.removeTree(path);
             }
         }
     }
@@ -296,8 +290,7 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         Files.write(fresh, content);
         Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(permissions));
         own(fresh);
-        Files.move(
-                fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.swap(fresh, file);
     }
 
     /** Returns what gives a file these permissions when it is made. */
@@ -316,43 +309,10 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         if (Files.isDirectory(directory)) {
             try (Stream<Path> entries = Files.list(directory)) {
                 for (Path entry : (Iterable<Path>) entries::iterator) {
-                    delete(entry);
+                    DurableFile.removeTree(entry);
                 }
             }
         }
-    }
-
-    /** Deletes a file or a whole tree; nothing there is fine. Does not follow links. */
-    public static void delete(Path path) throws IOException {
-        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        Files.walkFileTree(
-                path,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                            throws IOException {
-                        Files.deleteIfExists(file);
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFileFailed(Path file, IOException e)
-                            throws IOException {
-                        if (e instanceof NoSuchFileException) {
-                            return FileVisitResult.CONTINUE;
-                        }
-                        throw e;
-                    }
-
-                    @Override
-                    public FileVisitResult postVisitDirectory(Path directory, IOException e)
-                            throws IOException {
-                        Files.deleteIfExists(directory);
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
     }
 
     private static void letThrough(Path directory) throws IOException {

@@ -1,7 +1,7 @@
 package io.understudy.node.database.storage;
 
-import io.understudy.host.process.ProcessId;
-import io.understudy.host.process.ProcessTable;
+import io.understudy.os.process.ProcessId;
+import io.understudy.os.process.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

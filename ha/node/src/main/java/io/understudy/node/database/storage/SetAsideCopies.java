@@ -1,9 +1,9 @@
 package io.understudy.node.database.storage;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.SetAsideView.SetAsideCopy;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ public record SetAsideCopies(NodeName node, Path databases) {
         Path dropped = directory.resolveSibling(CopyDirectory.DROPPED + directory.getFileName());
         Files.move(directory, dropped);
         DurableFile.syncDirectory(directory.getParent());
-        CopyDirectory.delete(dropped);
+        DurableFile.removeTree(dropped);
     }
 
     private SetAsideCopy describe(String database, Path copy) throws IOException {

@@ -1,9 +1,9 @@
 package io.understudy.node.database.storage;
 
-import io.understudy.cluster.register.DurableFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.core.view.SplitsView.SplitCopyState;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

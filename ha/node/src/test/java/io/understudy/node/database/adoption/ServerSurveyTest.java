@@ -2,7 +2,7 @@ package io.understudy.node.database.adoption;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.understudy.core.text.Phrase;
+import io.understudy.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

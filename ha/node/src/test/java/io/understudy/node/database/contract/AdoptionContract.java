@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.node.database.DatabaseEvent;
@@ -16,6 +15,7 @@ import io.understudy.node.database.StandbyResult;
 import io.understudy.node.database.adoption.Inspection;
 import io.understudy.node.database.adoption.ServerSurvey;
 import io.understudy.node.database.storage.SetAsideCopies;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

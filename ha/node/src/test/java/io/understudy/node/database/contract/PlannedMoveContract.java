@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
-import io.understudy.core.text.Phrase;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.node.database.DatabaseException;
 import io.understudy.node.database.postgresql.QuickDirectory;
 import io.understudy.node.instance.StandbyBacklog;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.understudy.node.database.contract;
 import io.understudy.core.config.database.DatabaseConfiguration.Engine;
 import io.understudy.node.database.adoption.Inspection;
 import io.understudy.node.database.postgresql.PostgresInspection;
-import io.understudy.node.database.storage.CopyDirectory;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +171,7 @@ final class PostgresInstallation extends Installation {
                 "host replication all all trust\n",
                 StandardOpenOption.APPEND);
         start();
-        CopyDirectory.delete(standby.data());
+        DurableFile.removeTree(standby.data());
         run(
                 asOwner(
                         programs.resolve("pg_basebackup"),

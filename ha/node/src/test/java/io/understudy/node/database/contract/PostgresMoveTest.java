@@ -2,7 +2,7 @@ package io.understudy.node.database.contract;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.understudy.host.process.ProcessId;
+import io.understudy.os.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

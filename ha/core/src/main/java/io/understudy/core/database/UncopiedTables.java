@@ -1,0 +1,40 @@
+package io.understudy.core.database;
+
+import io.understudy.text.Phrase;
+import io.understudy.text.SingleLine;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words the warnings about tables whose rows a database engine does not copy. */
+public final class UncopiedTables {
+
+    private static final int NAMED = 20;
+    private static final String NOTICE_START =
+            Phrase.of("heard.uncopied-tables", "\0").toString().split("\0", 2)[0];
+
+    private UncopiedTables() {}
+
+    /** Returns the first names in one line. */
+    public static String list(List<String> tables) {
+        String named =
+                tables.stream().limit(NAMED).map(SingleLine::of).collect(Collectors.joining(", "));
+        return tables.size() > NAMED ? named + ", … (" + tables.size() + ")" : named;
+    }
+
+    /**
+     * Returns the notice for the status of a database; empty without tables.
+     *
+     * @param remedy the SQL that makes such a table an ordinary one
+     */
+    public static Optional<String> notice(List<String> tables, String remedy) {
+        return tables.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Phrase.of("heard.uncopied-tables", list(tables), remedy).toString());
+    }
+
+    /** Such a notice may stand for years, and is never the cause of a failure. */
+    public static boolean isNotice(String text) {
+        return text != null && text.startsWith(NOTICE_START);
+    }
+}

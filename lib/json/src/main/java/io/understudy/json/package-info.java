@@ -1,0 +1,2 @@
+/** The JSON mappers. */
+package io.understudy.json;

@@ -1,0 +1,2 @@
+/** Atomic, durable and private files. */
+package io.understudy.os.files;

@@ -1,0 +1,2 @@
+/** Finds, runs and ends programs. */
+package io.understudy.os.process;

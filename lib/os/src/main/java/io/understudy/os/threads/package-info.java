@@ -1,0 +1,2 @@
+/** Named threads and bounded pools. */
+package io.understudy.os.threads;
