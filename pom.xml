@@ -20,6 +20,7 @@
     <module>ha/core</module>
     <module>ha/cluster</module>
     <module>ha/host</module>
+    <module>ha/storage</module>
     <module>services/common</module>
     <module>services/radius</module>
     <module>services/devices</module>
@@ -29,6 +30,7 @@
     <module>ha/node</module>
     <module>ha/access</module>
     <module>ha/alerts</module>
+    <module>ha/backup</module>
     <module>ejb</module>
     <module>batch</module>
     <module>web</module>
@@ -140,6 +142,16 @@
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-backup</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

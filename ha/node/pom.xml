@@ -20,15 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
-      <artifactId>understudy-host</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-pki</artifactId>
+      <artifactId>understudy-storage</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -39,27 +31,6 @@
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.checkerframework</groupId>
-      <artifactId>checker-qual</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <!-- commons-compress reads the PostgreSQL archive through it. -->
-      <groupId>org.tukaani</groupId>
-      <artifactId>xz</artifactId>
     </dependency>
     <dependency>
       <groupId>io.zonky.test.postgres</groupId>
@@ -86,6 +57,13 @@
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

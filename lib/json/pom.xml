@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>provided</scope>

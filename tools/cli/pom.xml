@@ -15,6 +15,14 @@
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-core</artifactId>
     </dependency>
     <!-- The guard speaks the peer protocol. -->
@@ -78,11 +86,6 @@
       <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-host</artifactId>
       <version>${project.version}</version>
@@ -90,11 +93,6 @@
       <scope>test</scope>
     </dependency>
     <!-- The database of the cold demo. -->
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-core</artifactId>

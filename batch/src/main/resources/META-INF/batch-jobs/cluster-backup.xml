@@ -1,32 +1,21 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Backs up the whole cluster. It cannot be restarted: the passphrase is not stored. -->
+<!-- Backs up the whole cluster. After a failure it starts anew: the passphrase is not stored. -->
 <job id="cluster-backup" version="2.0" restartable="false" xmlns="https://jakarta.ee/xml/ns/jakartaee">
+  <properties>
+    <property name="node" value="#{jobParameters['node']}"/>
+    <property name="run" value="#{jobParameters['run']}"/>
+    <property name="database" value="#{jobParameters['database']}"/>
+  </properties>
   <listeners>
-    <listener ref="archiveJobListener">
-      <properties>
-        <property name="run" value="#{jobParameters['run']}"/>
-      </properties>
-    </listener>
+    <listener ref="archiveJobListener"/>
   </listeners>
   <step id="write" next="check">
-    <batchlet ref="writeArchiveBatchlet">
-      <properties>
-        <property name="run" value="#{jobParameters['run']}"/>
-      </properties>
-    </batchlet>
+    <batchlet ref="writeArchiveBatchlet"/>
   </step>
   <step id="check" next="prune">
-    <batchlet ref="checkArchiveBatchlet">
-      <properties>
-        <property name="run" value="#{jobParameters['run']}"/>
-      </properties>
-    </batchlet>
+    <batchlet ref="checkArchiveBatchlet"/>
   </step>
   <step id="prune">
-    <batchlet ref="pruneArchivesBatchlet">
-      <properties>
-        <property name="run" value="#{jobParameters['run']}"/>
-      </properties>
-    </batchlet>
+    <batchlet ref="pruneArchivesBatchlet"/>
   </step>
 </job>

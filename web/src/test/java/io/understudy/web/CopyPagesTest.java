@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.batch.control.CopyRequest;
+import io.understudy.backup.api.CopyRequest;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timer;

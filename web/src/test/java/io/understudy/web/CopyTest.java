@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.understudy.batch.control.CopyRequest;
+import io.understudy.backup.api.CopyRequest;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.node.face.ErrorCode;
 import java.net.http.HttpResponse;

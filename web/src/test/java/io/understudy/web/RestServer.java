@@ -3,7 +3,7 @@ package io.understudy.web;
 import io.understudy.access.api.AccessServices;
 import io.understudy.access.api.Certificates;
 import io.understudy.alerts.api.Alerts;
-import io.understudy.batch.control.CopyControl;
+import io.understudy.backup.api.CopyControl;
 import io.understudy.cluster.tls.CertificateWriter;
 import io.understudy.core.node.NodeName;
 import io.understudy.ejb.grid.ClusterJobs;

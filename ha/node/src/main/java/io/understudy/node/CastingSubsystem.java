@@ -24,8 +24,8 @@ import io.understudy.node.history.Happenings;
 import io.understudy.node.operate.WitnessRequests;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -116,8 +116,8 @@ record CastingSubsystem(
             }
             ArbiterCheck.run(node);
             return Optional.empty();
-        } catch (PhrasedException e) {
-            return Optional.of(PhrasedException.of(e));
+        } catch (PhrasedIOException e) {
+            return Optional.of(Phrase.cause(e));
         }
     }
 

@@ -3,7 +3,6 @@ package io.understudy.node;
 import io.understudy.cluster.member.Peering;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.node.configuration.Configurations;
-import io.understudy.node.database.Seeds;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.LeftCopies;
 import io.understudy.node.operate.Requests;
@@ -11,6 +10,7 @@ import io.understudy.node.recovery.DecisionThread;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Operations;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.storage.replica.Seeds;
 import java.time.Duration;
 import java.util.List;
 

@@ -21,14 +21,14 @@ import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.Configurations;
-import io.understudy.node.database.CopyKeeper;
-import io.understudy.node.database.DatabaseEngine;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.LoserData;
 import io.understudy.node.status.ClusterViews;
+import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.Replica;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -197,8 +197,8 @@ record SharedNode(
     }
 
     @Override
-    public Optional<CopyKeeper> keeper(InstanceName instance, String database) {
-        return recoveries.engine(instance, database).flatMap(DatabaseEngine::keeper);
+    public Optional<BaseBackups> keeper(InstanceName instance, String database) {
+        return recoveries.engine(instance, database).flatMap(Replica::keeper);
     }
 
     @Override

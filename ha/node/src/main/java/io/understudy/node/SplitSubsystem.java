@@ -2,7 +2,6 @@ package io.understudy.node;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.GuardLink;
-import io.understudy.node.database.storage.SplitCopies;
 import io.understudy.node.face.Splits;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.LocalSplitNode;
@@ -13,6 +12,7 @@ import io.understudy.node.split.SplitNode;
 import io.understudy.node.split.SplitRecorder;
 import io.understudy.node.split.SplitRepository;
 import io.understudy.node.split.SplitService;
+import io.understudy.storage.data.SplitCopies;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

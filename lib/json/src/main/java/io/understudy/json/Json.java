@@ -16,7 +16,7 @@ public final class Json {
 
     /** Starts from {@link #STRICT}, for a format that needs further settings. */
     public static JsonMapper.Builder builder() {
-        return JsonMapper.builder();
+        return JsonMapper.builder().addModule(new SentenceModule());
     }
 
     /** Starts from {@link #LENIENT}, for a format that needs further settings. */

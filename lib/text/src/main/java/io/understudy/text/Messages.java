@@ -132,10 +132,15 @@ public final class Messages {
     /** Returns what a node said of a failure, in this language. */
     public String heard(String sentence) {
         Locale locale = bundle.getLocale();
-        return locale.equals(Locale.ROOT) ? sentence : Heard.in(sentence).in(locale);
+        return locale.equals(Locale.ROOT) ? sentence : LegacyMessages.parse(sentence).in(locale);
     }
 
     private String textOr(String key, String fallback) {
         return bundle.containsKey(key) ? bundle.getString(key) : fallback;
+    }
+
+    /** Returns a coded message in this language. */
+    public String text(Phrase message) {
+        return message.in(bundle.getLocale());
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * {@code {1}} and so on. Logs and programs get it in English, as {@link #toString} has it.
  *
  * @param key which text
- * @param values in their order, each a text or again a phrase
+ * @param values in their order, each a text, a phrase, something {@link Phrased}, or an exception
  */
 public record Phrase(String key, List<Object> values) {
 
@@ -28,9 +28,21 @@ public record Phrase(String key, List<Object> values) {
     }
 
     private static Object value(Object value) {
-        return value instanceof Map<?, ?> map && map.get("values") instanceof List<?> inner
-                ? new Phrase(String.valueOf(map.get("key")), List.copyOf(inner))
-                : value instanceof Phrase ? value : String.valueOf(value);
+        if (value instanceof Map<?, ?> map && map.get("values") instanceof List<?> inner) {
+            return new Phrase(String.valueOf(map.get("key")), List.copyOf(inner));
+        }
+        if (value instanceof Throwable thrown) {
+            return cause(thrown);
+        }
+        if (value instanceof Phrased phrased) {
+            return phrased.phrase();
+        }
+        return value instanceof Phrase ? value : String.valueOf(value);
+    }
+
+    /** Returns the coded message of an exception, or else its text as an opaque argument. */
+    public static Phrase cause(Throwable thrown) {
+        return Failure.of(thrown).cause();
     }
 
     /** Returns the text of {@code key} with these values. */

@@ -55,7 +55,7 @@ class KeptCopiesIT {
         }
         CopySetView.Drill drill =
                 Await.value("it is tried out on beta", LIMIT, () -> drill(cluster, Layout.BETA));
-        assertTrue(drill.passed(), drill::problem);
+        assertTrue(drill.passed(), () -> String.valueOf(drill.problem()));
         CopiesView.Database copied = copied(cluster, Layout.ALPHA).orElseThrow();
         assertFalse(copied.cold());
         assertEquals("GOOD", copied.level());

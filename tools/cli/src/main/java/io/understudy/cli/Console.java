@@ -54,7 +54,7 @@ public record Console(
         if (!(argument instanceof Throwable thrown) || thrown instanceof Failure) {
             return argument;
         }
-        return Trouble.of(thrown).phrase().in(messages.locale());
+        return Trouble.describe(thrown).in(messages.locale());
     }
 
     /** Returns what is wrong with a file, a line each, in the user's language. */

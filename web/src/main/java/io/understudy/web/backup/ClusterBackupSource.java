@@ -1,7 +1,7 @@
 package io.understudy.web.backup;
 
-import io.understudy.node.backup.ClusterBackupProvider;
-import io.understudy.node.backup.ClusterBackups;
+import io.understudy.backup.api.BackupProvider;
+import io.understudy.backup.api.ClusterBackups;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
@@ -13,14 +13,14 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 public class ClusterBackupSource {
 
-    @Inject private Instance<ClusterBackupProvider> found;
+    @Inject private Instance<BackupProvider> found;
 
     private volatile ClusterBackups backups;
 
     /** Returns the cluster backups. */
     public ClusterBackups backups() throws RefusedException {
         if (backups == null && found.isResolvable()) {
-            backups = found.get().backups().orElse(null);
+            backups = found.get().clusterBackups().orElse(null);
         }
         if (backups == null) {
             throw new RefusedException(

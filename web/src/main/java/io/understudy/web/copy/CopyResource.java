@@ -1,7 +1,7 @@
 package io.understudy.web.copy;
 
-import io.understudy.batch.control.CopyControl;
-import io.understudy.batch.control.CopyRequest;
+import io.understudy.backup.api.CopyControl;
+import io.understudy.backup.api.CopyRequest;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.CopiesView;
 import io.understudy.core.view.CopyHistoryView;

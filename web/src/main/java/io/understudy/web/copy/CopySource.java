@@ -1,6 +1,7 @@
 package io.understudy.web.copy;
 
-import io.understudy.batch.control.CopyControl;
+import io.understudy.backup.api.BackupProvider;
+import io.understudy.backup.api.CopyControl;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
@@ -13,7 +14,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class CopySource {
 
-    @Inject private Instance<CopyControl> found;
+    @Inject private Instance<BackupProvider> found;
 
     private volatile CopyControl copies;
 
@@ -35,7 +36,7 @@ public class CopySource {
     public Optional<CopyControl> ifPresent() {
         if (copies == null && found.isResolvable()) {
             // Kept, because each get() of a session bean would make another proxy.
-            copies = found.get();
+            copies = found.get().coldBackups().orElse(null);
         }
         return Optional.ofNullable(copies);
     }

@@ -1,6 +1,6 @@
 package io.understudy.web.copy;
 
-import io.understudy.batch.control.CopyRequest;
+import io.understudy.backup.api.CopyRequest;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;

@@ -1,6 +1,6 @@
 package io.understudy.web.text;
 
-import io.understudy.text.Heard;
+import io.understudy.text.LegacyMessages;
 import io.understudy.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,8 +107,8 @@ public final class Texts {
         Map<String, String> texts = new TreeMap<>();
         messages.keys().forEach(key -> texts.put(key, messages.text(key)));
         // By the English in which nodes tell one another what failed.
-        Map<String, String> heard = Heard.texts(Locale.forLanguageTag(language));
-        Heard.texts(Locale.ENGLISH)
+        Map<String, String> heard = LegacyMessages.texts(Locale.forLanguageTag(language));
+        LegacyMessages.texts(Locale.ENGLISH)
                 .forEach((key, english) -> texts.put("heard:" + english, heard.get(key)));
         return texts;
     }

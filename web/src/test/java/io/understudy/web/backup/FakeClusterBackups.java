@@ -1,6 +1,8 @@
 package io.understudy.web.backup;
 
-import io.understudy.cluster.backup.Passphrase;
+import io.understudy.backup.api.ClusterBackups;
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.backup.archive.Passphrase;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
@@ -10,8 +12,6 @@ import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
-import io.understudy.node.backup.ClusterBackups;
-import io.understudy.node.backup.ClusterBackups.BackupScheduleChange;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;

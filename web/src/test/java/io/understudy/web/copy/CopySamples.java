@@ -7,6 +7,7 @@ import io.understudy.core.view.CopyRunView.Part;
 import io.understudy.core.view.CopyRunView.Passed;
 import io.understudy.core.view.CopySetView;
 import io.understudy.core.view.CopySetView.Drill;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,8 +75,8 @@ public final class CopySamples {
                 null,
                 null,
                 null,
-                "The disk of /srv/copies is full: 12 MB are free.",
-                "Make room there, or let 'keep' be smaller.",
+                Phrase.plain("The disk of /srv/copies is full: 12 MB are free."),
+                Phrase.plain("Make room there, or let 'keep' be smaller."),
                 List.of(new Passed("DUMPING", "alpha", 14_000, 300 * MEGABYTE)));
     }
 
@@ -126,7 +127,11 @@ public final class CopySamples {
                         ? new Drill(id, tried, true, 93_000, null)
                         : ago == 4 && database.equals("perf_db")
                                 ? new Drill(
-                                        id, tried, false, 9000, "Table ports has 11 of 12 rows.")
+                                        id,
+                                        tried,
+                                        false,
+                                        9000,
+                                        Phrase.plain("Table ports has 11 of 12 rows."))
                                 : null;
         return new CopySetView(
                 id,

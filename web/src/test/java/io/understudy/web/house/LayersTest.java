@@ -39,7 +39,7 @@ class LayersTest {
                     "io.understudy.cluster.member.Peering",
                     "io.understudy.node.NodeRuntime",
                     // Names a copy that is set aside, for people.
-                    "io.understudy.node.database.storage.CopyDirectory");
+                    "io.understudy.storage.data.CopyDirectory");
 
     /** What java.net and java.nio have that touches nothing. */
     private static final String PURE =

@@ -3,7 +3,7 @@ package io.understudy.web.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.batch.control.CopyRequest;
+import io.understudy.backup.api.CopyRequest;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.ledger.Reason;

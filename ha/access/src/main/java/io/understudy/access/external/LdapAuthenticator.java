@@ -14,7 +14,7 @@ import io.understudy.ldap.LdapServer;
 import io.understudy.ldap.LdapSession;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
-import io.understudy.text.Heard;
+import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ public final class LdapAuthenticator {
         return switch (failure.kind()) {
             case TIMEOUT -> Phrase.of("heard.no-answer", SERVER_TIMEOUT.toSeconds());
             case START_TLS_REFUSED -> Phrase.of("heard.no-start-tls");
-            case OTHER -> Heard.in(failure.message());
+            case OTHER -> LegacyMessages.parse(failure.message());
         };
     }
 

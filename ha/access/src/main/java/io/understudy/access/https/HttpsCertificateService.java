@@ -260,7 +260,7 @@ final class HttpsCertificateService implements Certificates {
         } catch (IOException e) {
             throw new RefusedException(
                     ErrorCode.REFUSED,
-                    Phrase.of("files-in-cannot-be", files.own(), Trouble.of(e).phrase()),
+                    Phrase.of("files-in-cannot-be", files.own(), Trouble.describe(e)),
                     Phrase.of("mend-directory-then-repeat"));
         }
         Map<NodeName, CompletionStage<Done>> asked = new LinkedHashMap<>();

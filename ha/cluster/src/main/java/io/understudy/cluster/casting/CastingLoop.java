@@ -263,7 +263,7 @@ final class CastingLoop {
                                         Phrase.of(
                                                 "casting-change-failed",
                                                 node.name(),
-                                                Trouble.of(e).phrase()));
+                                                Trouble.describe(e)));
                         member.failed();
                     });
             return;
@@ -285,7 +285,7 @@ final class CastingLoop {
             file.write(next);
             diskError = Optional.empty();
         } catch (IOException e) {
-            diskError = Optional.of(Trouble.of(e).phrase());
+            diskError = Optional.of(Trouble.describe(e));
             throw e;
         } finally {
             storingSince = Optional.empty();

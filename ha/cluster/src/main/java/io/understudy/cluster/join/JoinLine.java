@@ -1,6 +1,5 @@
 package io.understudy.cluster.join;
 
-import io.understudy.cluster.backup.HostFile;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.join.JoinCode;

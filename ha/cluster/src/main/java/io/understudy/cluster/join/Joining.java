@@ -1,6 +1,5 @@
 package io.understudy.cluster.join;
 
-import io.understudy.cluster.backup.HostFile;
 import io.understudy.cluster.join.JoinLine.Claim;
 import io.understudy.cluster.join.JoinLine.Done;
 import io.understudy.cluster.join.JoinLine.Offer;

@@ -216,9 +216,7 @@ public final class MembershipService implements AutoCloseable {
             failure =
                     Optional.of(
                             Phrase.of(
-                                    "heard.witness.failed",
-                                    nodeFile.name(),
-                                    Trouble.of(e).phrase()));
+                                    "heard.witness.failed", nodeFile.name(), Trouble.describe(e)));
             return;
         }
         ours.ifPresent(this::send);

@@ -196,7 +196,7 @@ public final class WitnessChanges {
             peering.registers().forgetTerms();
         } catch (IOException | RuntimeException e) {
             return Optional.of(
-                    Phrase.of("heard.witness.failed", nodeFile.name(), Trouble.of(e).phrase()));
+                    Phrase.of("heard.witness.failed", nodeFile.name(), Trouble.describe(e)));
         }
         return quorums.host().testArbiter(node, first);
     }

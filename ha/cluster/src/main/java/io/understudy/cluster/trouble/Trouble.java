@@ -1,5 +1,6 @@
 package io.understudy.cluster.trouble;
 
+import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import java.io.EOFException;
 import java.io.IOException;
@@ -139,5 +140,10 @@ public record Trouble(Kind kind, String what) {
     @Override
     public String toString() {
         return phrase().toString();
+    }
+
+    /** Returns the coded message of an exception, or else the kind of trouble behind it. */
+    public static Phrase describe(Throwable thrown) {
+        return Failure.carriedBy(thrown).map(Failure::cause).orElseGet(() -> of(thrown).phrase());
     }
 }

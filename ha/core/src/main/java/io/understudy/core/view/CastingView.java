@@ -1,6 +1,6 @@
 package io.understudy.core.view;
 
-import io.understudy.text.Heard;
+import io.understudy.text.LegacyMessages;
 import java.util.stream.Stream;
 
 /**
@@ -65,7 +65,7 @@ public record CastingView(
     }
 
     private static boolean isOfDisk(String problem) {
-        return problem != null && Heard.in(problem).key().equals("heard.casting-disk");
+        return problem != null && LegacyMessages.parse(problem).key().equals("heard.casting-disk");
     }
 
     /** Returns whether {@code node} has a quorum without an operator if the other host is lost. */
@@ -82,6 +82,7 @@ public record CastingView(
      * Returns whether a problem makes the arbiter unusable; a fence agent works without a drill.
      */
     public static boolean blocks(String problem) {
-        return problem != null && !Heard.in(problem).key().equals("heard.arbiter.drill-missing");
+        return problem != null
+                && !LegacyMessages.parse(problem).key().equals("heard.arbiter.drill-missing");
     }
 }

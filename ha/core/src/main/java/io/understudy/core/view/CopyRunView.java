@@ -1,5 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.Phrase;
+import io.understudy.text.Sentence;
 import java.util.List;
 
 /**
@@ -53,8 +55,8 @@ public record CopyRunView(
             Integer percent,
             Long bytesPerSecond,
             Long leftSeconds,
-            String problem,
-            String next,
+            @Sentence Phrase problem,
+            @Sentence Phrase next,
             List<Passed> passed) {
 
         /** Takes no steps for none: a run of an older version was kept without them. */

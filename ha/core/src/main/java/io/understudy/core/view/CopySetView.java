@@ -1,5 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.Phrase;
+import io.understudy.text.Sentence;
 import java.util.Map;
 
 /**
@@ -39,5 +41,6 @@ public record CopySetView(
      * @param millis how long it took
      * @param problem what was not, or null
      */
-    public record Drill(String set, String time, boolean passed, long millis, String problem) {}
+    public record Drill(
+            String set, String time, boolean passed, long millis, @Sentence Phrase problem) {}
 }

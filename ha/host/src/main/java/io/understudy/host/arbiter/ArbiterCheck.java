@@ -3,7 +3,7 @@ package io.understudy.host.arbiter;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.os.process.PhrasedException;
+import io.understudy.text.PhrasedIOException;
 import java.util.List;
 
 /** Tests the arbiter of a node file from this host. */
@@ -11,7 +11,7 @@ public final class ArbiterCheck {
     private ArbiterCheck() {}
 
     /** Tests the arbiter of a pair whose other host is powered on. Blocks within a limit. */
-    public static void run(NodeConfiguration node) throws PhrasedException {
+    public static void run(NodeConfiguration node) throws PhrasedIOException {
         ArbiterSettings settings = node.arbiter().orElseThrow();
         if (settings.kind() == Arbiter.GATEWAY || settings.gateway().isPresent()) {
             Gateway.find(settings.gateway(), node.address(), List.of(node.otherVoter().address()))

@@ -1,8 +1,8 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.os.process.CommandResult;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ public final class FenceAgent {
     }
 
     /** Returns whether the agent reports the target as powered on. */
-    public boolean isOn() throws PhrasedException {
+    public boolean isOn() throws PhrasedIOException {
         CommandResult result = run("status");
         if (result.status() != 0 && result.status() != STATUS_OFF) {
             throw failed("status", result);
@@ -78,25 +78,25 @@ public final class FenceAgent {
     }
 
     /** Checks that the agent reports a target that is known to run as powered on. */
-    public void requireOn() throws PhrasedException {
+    public void requireOn() throws PhrasedIOException {
         if (!isOn()) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.fence-wrong", name));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-wrong", name));
         }
     }
 
     /** Powers the target on or off, and verifies the result with a status call. */
-    public void power(boolean on) throws PhrasedException {
+    public void power(boolean on) throws PhrasedIOException {
         String action = on ? "on" : "off";
         CommandResult result = run(action);
         if (!result.succeeded()) {
             throw failed(action, result);
         }
         if (isOn() != on) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.fence-no-effect", name, action));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-no-effect", name, action));
         }
     }
 
-    private CommandResult run(String action) throws PhrasedException {
+    private CommandResult run(String action) throws PhrasedIOException {
         Path program =
                 DIRECTORIES.stream()
                         .map(directory -> Path.of(directory).resolve(name))
@@ -104,7 +104,7 @@ public final class FenceAgent {
                         .findFirst()
                         .orElseThrow(
                                 () ->
-                                        new PhrasedException(
+                                        new PhrasedIOException(
                                                 Phrase.of("heard.arbiter.fence-missing", name)));
         // The action goes first: an agent whose input is cut short would otherwise reboot.
         StringBuilder input = new StringBuilder("action=" + action + "\n");
@@ -112,14 +112,14 @@ public final class FenceAgent {
         try {
             return COMMANDS.run(List.of(program.toString()), input.toString(), limit);
         } catch (IOException e) {
-            throw new PhrasedException(
+            throw new PhrasedIOException(
                     Phrase.of("heard.arbiter.fence-failed", name, action, e.getMessage()));
         }
     }
 
-    private PhrasedException failed(String action, CommandResult result) {
+    private PhrasedIOException failed(String action, CommandResult result) {
         if (result.timedOut()) {
-            return new PhrasedException(
+            return new PhrasedIOException(
                     Phrase.of("heard.arbiter.fence-hangs", name, action, limit.toSeconds()));
         }
         String cause =
@@ -136,7 +136,7 @@ public final class FenceAgent {
         }
         // Without the agent's timestamp, a repeated failure is the same problem.
         cause = cause.replaceFirst("^.*ERROR:\\s*", "");
-        return new PhrasedException(
+        return new PhrasedIOException(
                 Phrase.of(
                         "heard.arbiter.fence-failed",
                         name,

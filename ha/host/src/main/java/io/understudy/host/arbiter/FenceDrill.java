@@ -1,8 +1,8 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.casting.Arbiter;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ public final class FenceDrill {
     public void run(FenceAgent agent, BooleanSupplier peerAnswers, Runnable whileOff)
             throws IOException {
         if (!peerAnswers.getAsBoolean()) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.drill-no-peer"));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.drill-no-peer"));
         }
         agent.requireOn();
         if (!Files.isWritable(result.file().getParent())) {
@@ -53,22 +53,22 @@ public final class FenceDrill {
     }
 
     /** Checks that the last drill with this agent and target has passed. */
-    public void requirePassed(FenceAgent agent) throws PhrasedException {
+    public void requirePassed(FenceAgent agent) throws PhrasedIOException {
         requireNotFailed(agent);
         if (!result.is(passed(agent))) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.drill-missing", agent.name()));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.drill-missing", agent.name()));
         }
     }
 
     /** Checks that this agent and target have not failed since the last passed drill. */
-    public void requireNotFailed(FenceAgent agent) throws PhrasedException {
+    public void requireNotFailed(FenceAgent agent) throws PhrasedIOException {
         if (result.is("failed " + agent.fingerprint())) {
             throw failure(agent);
         }
     }
 
     /** Records that the other node survived being powered off, and returns the error. */
-    public PhrasedException fail(FenceAgent agent) throws IOException {
+    public PhrasedIOException fail(FenceAgent agent) throws IOException {
         result.store("failed " + agent.fingerprint());
         return failure(agent);
     }
@@ -79,9 +79,9 @@ public final class FenceDrill {
         return "passed " + agent.fingerprint() + (usual ? "" : " " + agent.fenceTime());
     }
 
-    private static PhrasedException tooSlow(FenceAgent agent, Duration took) {
+    private static PhrasedIOException tooSlow(FenceAgent agent, Duration took) {
         long seconds = took.toSeconds() + 1;
-        return new PhrasedException(
+        return new PhrasedIOException(
                 Phrase.of(
                         "heard.arbiter.drill-slow",
                         agent.name(),
@@ -90,7 +90,7 @@ public final class FenceDrill {
                         seconds * 3 / 2));
     }
 
-    private static PhrasedException failure(FenceAgent agent) {
-        return new PhrasedException(Phrase.of("heard.arbiter.drill-failed", agent.name()));
+    private static PhrasedIOException failure(FenceAgent agent) {
+        return new PhrasedIOException(Phrase.of("heard.arbiter.drill-failed", agent.name()));
     }
 }

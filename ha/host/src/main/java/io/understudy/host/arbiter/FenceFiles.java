@@ -2,8 +2,8 @@ package io.understudy.host.arbiter;
 
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ public final class FenceFiles {
     private FenceFiles() {}
 
     /** Returns the agent with the options that the file has now. */
-    public static FenceAgent agent(ArbiterSettings settings) throws PhrasedException {
+    public static FenceAgent agent(ArbiterSettings settings) throws PhrasedIOException {
         Optional<String> file = settings.fenceOptionsFile();
         return new FenceAgent(
                 settings.fenceAgent().orElseThrow(),
@@ -35,7 +35,7 @@ public final class FenceFiles {
                 settings.fenceTimeInForce());
     }
 
-    private static Map<String, String> options(Path file) throws PhrasedException {
+    private static Map<String, String> options(Path file) throws PhrasedIOException {
         Map<String, String> options = new HashMap<>();
         int number = 0;
         for (String line : read(file).lines().map(String::strip).toList()) {
@@ -47,13 +47,13 @@ public final class FenceFiles {
             if (!option.matches()
                     || ACTION_KEYS.contains(option.group(1).toLowerCase(Locale.ROOT))
                     || options.put(option.group(1), option.group(2)) != null) {
-                throw new PhrasedException(Phrase.of("heard.arbiter.fence-line", file, number));
+                throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-line", file, number));
             }
         }
         return options;
     }
 
-    private static String read(Path file) throws PhrasedException {
+    private static String read(Path file) throws PhrasedIOException {
 
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MOST_BYTES + 1);
@@ -61,8 +61,8 @@ public final class FenceFiles {
                 return SavedText.readAll(bytes);
             }
         } catch (IOException e) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.fence-file", file));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-file", file));
         }
-        throw new PhrasedException(Phrase.of("heard.arbiter.fence-file", file));
+        throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-file", file));
     }
 }

@@ -1,8 +1,8 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.config.address.IpAddress;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet6Address;
@@ -32,7 +32,7 @@ public record Gateway(IpAddress address, Optional<Link> link) {
      * @param members the addresses of both nodes, neither of which may be the gateway
      */
     public static Gateway find(Optional<String> configured, String ownAddress, List<String> members)
-            throws PhrasedException {
+            throws PhrasedIOException {
         try {
             InetAddress own = InetAddress.getByName(ownAddress);
             if (configured.isEmpty() && own.isLoopbackAddress()) {
@@ -43,26 +43,27 @@ public record Gateway(IpAddress address, Optional<Link> link) {
                             ? named(numeric(InetAddress.getByName(configured.get())), own)
                             : ofDefaultRoute(own);
             if (!own.isLoopbackAddress() && found.isNode(members)) {
-                throw new PhrasedException(
+                throw new PhrasedIOException(
                         Phrase.of("heard.arbiter.gateway-is-node", found.address));
             }
             return found;
-        } catch (PhrasedException e) {
+        } catch (PhrasedIOException e) {
             throw e;
         } catch (IOException e) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.gateway-unknown", e.getMessage()));
+            throw new PhrasedIOException(
+                    Phrase.of("heard.arbiter.gateway-unknown", e.getMessage()));
         }
     }
 
     /** Checks that the gateway answers; takes about a second if it does not. */
-    public void test() throws PhrasedException {
+    public void test() throws PhrasedIOException {
         try (GatewayProbe probe = new GatewayProbe(this)) {
             for (int attempt = 0; attempt < TEST_ATTEMPTS; attempt++) {
                 if (probe.answers()) {
                     return;
                 }
             }
-            throw new PhrasedException(probe.silence());
+            throw new PhrasedIOException(probe.silence());
         }
     }
 
@@ -78,7 +79,7 @@ public record Gateway(IpAddress address, Optional<Link> link) {
         NetworkInterface main = NetworkInterface.getByInetAddress(own);
         List<DefaultRoutes.Route> routes = DefaultRoutes.read();
         if (routes.isEmpty()) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.no-gateway"));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.no-gateway"));
         }
         DefaultRoutes.Route route =
                 routes.stream()

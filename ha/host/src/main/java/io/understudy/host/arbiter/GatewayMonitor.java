@@ -2,9 +2,9 @@ package io.understudy.host.arbiter;
 
 import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.time.Moment;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -57,19 +57,19 @@ public final class GatewayMonitor implements AutoCloseable {
         while (!closed) {
             try {
                 watch(lookUp());
-            } catch (PhrasedException e) {
-                failure = Optional.of(PhrasedException.of(e));
+            } catch (PhrasedIOException e) {
+                failure = Optional.of(Phrase.cause(e));
                 LockSupport.parkNanos(GatewayProbe.INTERVAL.toNanos() * MISSES_BEFORE_LOOKUP);
             }
         }
     }
 
     /** A backup route on another interface must not hide the loss of the watched one. */
-    private Gateway lookUp() throws PhrasedException {
+    private Gateway lookUp() throws PhrasedIOException {
         try {
             Gateway found = Gateway.find(configured, ownAddress, members);
             return answered.filter(known -> !device(known).equals(device(found))).orElse(found);
-        } catch (PhrasedException e) {
+        } catch (PhrasedIOException e) {
             return answered.orElseThrow(() -> e);
         }
     }

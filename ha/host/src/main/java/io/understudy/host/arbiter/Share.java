@@ -3,8 +3,8 @@ package io.understudy.host.arbiter;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.os.process.CommandResult;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,34 +106,34 @@ public final class Share {
     }
 
     /** Writes the marker file that names the cluster, unless it exists. */
-    public void prepare() throws PhrasedException {
+    public void prepare() throws PhrasedIOException {
         run(PREPARE, "");
     }
 
     /** Like {@link #prepare}, but refuses a directory in which an earlier cluster has voted. */
-    public void prepareNew() throws PhrasedException {
+    public void prepareNew() throws PhrasedIOException {
         run(REQUIRE_UNUSED + PREPARE, "");
     }
 
     /** Checks that the share is mounted, belongs to this cluster and is writable. */
-    public void check() throws PhrasedException {
+    public void check() throws PhrasedIOException {
         String id = UUID.randomUUID().toString();
         race(id);
         endRace(id);
     }
 
     /** Claims a term, and returns the name of the node that owns it. Idempotent. */
-    public String claimTerm(String term) throws PhrasedException {
+    public String claimTerm(String term) throws PhrasedIOException {
         return claim(fileName("term-", term));
     }
 
     /** Claims a test file and returns its owner. On one share both nodes get the same result. */
-    public String race(String id) throws PhrasedException {
+    public String race(String id) throws PhrasedIOException {
         return claim(fileName("race-", id));
     }
 
     /** Removes the file of a race. */
-    public void endRace(String id) throws PhrasedException {
+    public void endRace(String id) throws PhrasedIOException {
         run("marked && rm -f \"$file\"", fileName("race-", id));
     }
 
@@ -144,16 +144,16 @@ public final class Share {
         return prefix + id + (generation == 0 ? "" : "." + generation);
     }
 
-    private String claim(String file) throws PhrasedException {
+    private String claim(String file) throws PhrasedIOException {
         Matcher owner = OWNER.matcher(run(CLAIM, file));
         if (!owner.find()) {
-            throw new PhrasedException(
+            throw new PhrasedIOException(
                     Phrase.of("heard.arbiter.share-no-owner", directory.resolve(file)));
         }
         return owner.group(1);
     }
 
-    private String run(String script, String file) throws PhrasedException {
+    private String run(String script, String file) throws PhrasedIOException {
         CommandResult result;
         try {
             result =
@@ -169,16 +169,16 @@ public final class Share {
                             ENTER + script,
                             limit);
         } catch (IOException e) {
-            throw new PhrasedException(
+            throw new PhrasedIOException(
                     Phrase.of("heard.arbiter.share-failed", directory, e.getMessage()));
         }
         if (result.succeeded()) {
             return result.output();
         }
         if (result.timedOut()) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.share-hangs", directory));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.share-hangs", directory));
         }
-        throw new PhrasedException(
+        throw new PhrasedIOException(
                 switch (result.status()) {
                     case NO_MARKER -> Phrase.of("heard.arbiter.share-unmarked", directory);
                     case OTHER_CLUSTER ->

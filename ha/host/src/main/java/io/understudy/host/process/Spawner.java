@@ -2,11 +2,11 @@ package io.understudy.host.process;
 
 import io.understudy.os.process.ChildPrefix;
 import io.understudy.os.process.CommandResult;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.os.process.ProcessId;
 import io.understudy.os.process.ProcessTable;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -224,7 +224,7 @@ public final class Spawner implements AutoCloseable {
                 }
             }
         }
-        throw new PhrasedException(Phrase.of("no-program", launch.name(), program));
+        throw new PhrasedIOException(Phrase.of("no-program", launch.name(), program));
     }
 
     /**

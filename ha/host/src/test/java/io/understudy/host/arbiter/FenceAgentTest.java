@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.os.process.PhrasedException;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ class FenceAgentTest {
                                 "echo arguments=$# environment=$(env | grep -c hunter2) $(cat); exit 1"),
                         Map.of("password", "hunter2"),
                         TIME);
-        String message = assertThrows(PhrasedException.class, agent::isOn).getMessage();
+        String message = assertThrows(PhrasedIOException.class, agent::isOn).getMessage();
         assertTrue(
                 message.contains("arguments=0 environment=0 action=status password=***"), message);
     }

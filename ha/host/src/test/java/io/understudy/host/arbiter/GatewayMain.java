@@ -1,7 +1,8 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.config.address.VirtualAddress;
-import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -25,8 +26,8 @@ final class GatewayMain {
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             try {
                 System.out.println(answer(arguments[0], line.split(" ")));
-            } catch (PhrasedException e) {
-                System.out.println(PhrasedException.of(e).key());
+            } catch (PhrasedIOException e) {
+                System.out.println(Phrase.cause(e).key());
             }
         }
     }

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.host.NetworkNamespace;
-import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,7 @@ class ShareTest {
     static void assertFails(String key, Executable action) {
         assertEquals(
                 "heard.arbiter." + key,
-                PhrasedException.of(assertThrows(PhrasedException.class, action)).key());
+                Phrase.cause(assertThrows(PhrasedIOException.class, action)).key());
     }
 
     @Test

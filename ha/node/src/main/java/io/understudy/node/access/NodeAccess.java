@@ -10,8 +10,8 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.EventView;
-import io.understudy.node.database.CopyKeeper;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.storage.replica.BaseBackups;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -114,7 +114,7 @@ public interface NodeAccess {
      * Returns what makes copies of a database that this node runs; empty where it runs none of that
      * name.
      */
-    Optional<CopyKeeper> keeper(InstanceName instance, String database);
+    Optional<BaseBackups> keeper(InstanceName instance, String database);
 
     /** Returns the addresses by which a member is reached, the best first; never empty. */
     List<String> addresses(NodeName member);

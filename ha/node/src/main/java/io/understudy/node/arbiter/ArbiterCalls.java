@@ -8,7 +8,7 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.arbiter.AddressProbe;
 import io.understudy.host.arbiter.Share;
-import io.understudy.os.process.PhrasedException;
+import io.understudy.text.PhrasedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +48,7 @@ final class ArbiterCalls implements ArbiterPeer {
                                         .orElseThrow(
                                                 () -> new PeerRefusal("This node has no share."))
                                         .race(request.body().id()));
-                    } catch (PhrasedException e) {
+                    } catch (PhrasedIOException e) {
                         throw new PeerRefusal(e.getMessage());
                     }
                 });

@@ -5,8 +5,8 @@ import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.host.arbiter.FenceAgent;
 import io.understudy.host.arbiter.FenceDrill;
 import io.understudy.host.arbiter.FenceFiles;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -50,15 +50,15 @@ final class FencePolicy implements ArbiterPolicy {
             verified = agent.fingerprint();
         } else if (ranBefore && peer.answers()) {
             verified = "";
-            throw new PhrasedException(Phrase.of("heard.arbiter.fence-wrong", agent.name()));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-wrong", agent.name()));
         }
         requireTrusted(agent);
     }
 
-    private void requireTrusted(FenceAgent agent) throws PhrasedException {
+    private void requireTrusted(FenceAgent agent) throws PhrasedIOException {
         drill.requireNotFailed(agent);
         if (!verified.equals(agent.fingerprint())) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.fence-unverified", agent.name()));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-unverified", agent.name()));
         }
     }
 
@@ -67,8 +67,8 @@ final class FencePolicy implements ArbiterPolicy {
         try {
             drill.requirePassed(FenceFiles.agent(settings));
             return Optional.empty();
-        } catch (PhrasedException e) {
-            return Optional.of(PhrasedException.of(e));
+        } catch (PhrasedIOException e) {
+            return Optional.of(Phrase.cause(e));
         }
     }
 }

@@ -5,7 +5,6 @@ import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.time.Moment;
 import io.understudy.host.arbiter.GatewayMonitor;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -71,7 +70,7 @@ final class MonitoredArbiter implements Arbitration {
             voteFailure = Optional.empty();
             return answer;
         } catch (IOException e) {
-            voteFailure = Optional.of(PhrasedException.of(e));
+            voteFailure = Optional.of(Phrase.cause(e));
             return ArbiterAnswer.UNAVAILABLE;
         }
     }
@@ -82,7 +81,7 @@ final class MonitoredArbiter implements Arbitration {
             policy.hold(term);
             voteFailure = Optional.empty();
         } catch (IOException e) {
-            voteFailure = Optional.of(PhrasedException.of(e));
+            voteFailure = Optional.of(Phrase.cause(e));
         }
     }
 
@@ -122,7 +121,7 @@ final class MonitoredArbiter implements Arbitration {
             checkFailure =
                     Optional.of(
                             e instanceof IOException io
-                                    ? PhrasedException.of(io)
+                                    ? Phrase.cause(io)
                                     : Phrase.plain(e.toString()));
             nextCheck = now().plus(retry);
             retry = Collections.min(List.of(retry.multipliedBy(2), CHECK_INTERVAL));

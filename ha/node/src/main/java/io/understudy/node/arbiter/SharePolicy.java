@@ -4,8 +4,8 @@ import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.arbiter.CheckRecord;
 import io.understudy.host.arbiter.Share;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class SharePolicy implements ArbiterPolicy {
     @Override
     public void hold(long term) throws IOException {
         if (!owns(term)) {
-            throw new PhrasedException(Phrase.of("heard.arbiter.share-taken", directory));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.share-taken", directory));
         }
     }
 
@@ -62,9 +62,9 @@ final class SharePolicy implements ArbiterPolicy {
         requireShared();
     }
 
-    private void requireShared() throws PhrasedException {
+    private void requireShared() throws PhrasedIOException {
         if (!lastRace.is("shared " + directory)) {
-            throw new PhrasedException(
+            throw new PhrasedIOException(
                     Phrase.of(
                             lastRace.is("separate " + directory)
                                     ? "heard.arbiter.share-separate"

@@ -27,17 +27,18 @@ import io.understudy.host.volume.VolumeState;
 import io.understudy.host.volume.VolumeWatch;
 import io.understudy.node.address.AddressException;
 import io.understudy.node.address.VirtualAddresses;
-import io.understudy.node.database.DatabaseAccess;
-import io.understudy.node.database.DatabaseEngine;
-import io.understudy.node.database.DatabaseException;
-import io.understudy.node.database.StaleEpochException;
-import io.understudy.node.database.StandbyResult;
-import io.understudy.node.database.StopResult;
-import io.understudy.node.files.ReplicatedFiles;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
+import io.understudy.storage.backlog.StandbyBacklog;
+import io.understudy.storage.directory.ReplicatedFiles;
+import io.understudy.storage.replica.DatabaseAccess;
+import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.StaleEpochException;
+import io.understudy.storage.replica.StandbyResult;
+import io.understudy.storage.replica.StopResult;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,7 +68,7 @@ public final class InstanceParts implements AutoCloseable {
     private volatile InstanceConfiguration configured;
     private volatile Settings settings;
     private volatile Optional<Member> partner;
-    private final Map<String, DatabaseEngine> engines = new LinkedHashMap<>();
+    private final Map<String, Replica> engines = new LinkedHashMap<>();
     private final HungPrimaries hung = new HungPrimaries();
     private final ServiceRunner services;
     private final ServiceRunner onBoth;
@@ -168,7 +169,7 @@ public final class InstanceParts implements AutoCloseable {
                         .collect(Collectors.joining(",")));
         String server = active.flatMap(made::member).map(Member::address).orElse("");
         int number = 1;
-        for (DatabaseEngine engine : engines.values()) {
+        for (Replica engine : engines.values()) {
             DatabaseAccess own = engine.access();
             String prefix = "UNDERSTUDY_DATABASE_" + number++;
             lines.put(prefix + "_OWN", place(own.host(), own.port()));
@@ -219,7 +220,7 @@ public final class InstanceParts implements AutoCloseable {
         if (frozen) {
             return engines.keySet().stream().map(DatabaseFacts::stopped).toList();
         }
-        List<DatabaseFacts> all = engines.values().stream().map(DatabaseEngine::observe).toList();
+        List<DatabaseFacts> all = engines.values().stream().map(Replica::observe).toList();
         all.forEach(hung::observed);
         return all;
     }
@@ -256,7 +257,7 @@ public final class InstanceParts implements AutoCloseable {
         return service.runs() == RunsOn.BOTH ? onBoth : services;
     }
 
-    public DatabaseEngine engine(String database) {
+    public Replica engine(String database) {
         return engines.get(database);
     }
 
@@ -398,7 +399,7 @@ public final class InstanceParts implements AutoCloseable {
     /** Notes on disk that the first copy of each database is to be made here. */
     public void expectCreation() throws IOException {
         files.expectCreation();
-        for (DatabaseEngine engine : engines.values()) {
+        for (Replica engine : engines.values()) {
             engine.expectCreation();
         }
     }
@@ -406,7 +407,7 @@ public final class InstanceParts implements AutoCloseable {
     /** Leaves with each stopped copy how to start it by itself. */
     void leaveBehind(boolean served) throws DatabaseException {
         files.configure(List.of());
-        for (DatabaseEngine engine : engines.values()) {
+        for (Replica engine : engines.values()) {
             engine.leaveBehind(served);
         }
     }
@@ -439,7 +440,7 @@ public final class InstanceParts implements AutoCloseable {
         Hook.Moment hook = resuming ? Hook.Moment.AFTER_RESUME : Hook.Moment.AFTER_START;
         resuming = false;
         StepOutcome outcome = await(services.startAll(epoch), settings.timers().startLimit());
-        engines.values().forEach(DatabaseEngine::settle);
+        engines.values().forEach(Replica::settle);
         if (outcome == StepOutcome.DONE) {
             hooks.begin(instance(), hook, epoch);
         }
@@ -470,7 +471,7 @@ public final class InstanceParts implements AutoCloseable {
         if (diskProblem().isEmpty()) {
             // What the databases can do beforehand clients need not wait for.
             files.flush(settings.timers().stopLimit());
-            for (Map.Entry<String, DatabaseEngine> one : engines.entrySet()) {
+            for (Map.Entry<String, Replica> one : engines.entrySet()) {
                 if (!hung.contains(one.getKey())) {
                     one.getValue().prepareStop(epoch, settings.timers().stopLimit());
                 }
@@ -503,7 +504,7 @@ public final class InstanceParts implements AutoCloseable {
         boolean create = step.step() == Step.DATABASE_CREATE;
         files.serve(step.epoch());
         boolean anyWritable = false;
-        for (DatabaseEngine engine : engines.values()) {
+        for (Replica engine : engines.values()) {
             try {
                 engine.primary(step.epoch(), mode, create, settings.timers().startLimit());
             } catch (StaleEpochException e) {
@@ -535,7 +536,7 @@ public final class InstanceParts implements AutoCloseable {
 
     private StepOutcome replicate(Epoch epoch, ReplicationMode mode, Duration limit)
             throws DatabaseException, InterruptedException {
-        for (DatabaseEngine engine : engines.values()) {
+        for (Replica engine : engines.values()) {
             engine.replicate(epoch, mode, limit);
         }
         return StepOutcome.DONE;
@@ -551,7 +552,7 @@ public final class InstanceParts implements AutoCloseable {
         files.stop();
         boolean complete = true;
         boolean orderly = true;
-        for (Map.Entry<String, DatabaseEngine> one : engines.entrySet()) {
+        for (Map.Entry<String, Replica> one : engines.entrySet()) {
             StopMode mode = hung.contains(one.getKey()) ? StopMode.KILL : StopMode.ORDERLY;
             StopResult result = one.getValue().stop(epoch, mode, settings.timers().stopLimit());
             orderly &= result.orderly();
@@ -601,7 +602,7 @@ public final class InstanceParts implements AutoCloseable {
         addresses.drop();
         CompletionStage<Void> killed = services.stopAll(StopMode.KILL);
         files.stop();
-        for (DatabaseEngine engine : engines.values()) {
+        for (Replica engine : engines.values()) {
             engine.stop(epoch, StopMode.KILL, KILL_LIMIT);
         }
         frozen = false;
@@ -636,6 +637,6 @@ public final class InstanceParts implements AutoCloseable {
         volumes.close();
         files.stop();
         backlog.close();
-        engines.values().forEach(DatabaseEngine::close);
+        engines.values().forEach(Replica::close);
     }
 }

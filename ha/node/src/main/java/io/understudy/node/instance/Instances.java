@@ -22,21 +22,20 @@ import io.understudy.host.volume.VolumeWatch;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.VirtualAddresses;
-import io.understudy.node.database.DatabaseEngine;
-import io.understudy.node.database.DatabaseException;
-import io.understudy.node.database.DatabasePlace;
-import io.understudy.node.database.SeedSource;
-import io.understudy.node.database.Seeds;
-import io.understudy.node.database.Upstream;
-import io.understudy.node.database.mariadb.MariaDbEngine;
-import io.understudy.node.database.postgresql.PostgresBinaries;
-import io.understudy.node.database.postgresql.PostgresEngine;
-import io.understudy.node.files.FileReplication;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.service.JdbcProber;
 import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
+import io.understudy.storage.ReplicatingEngine;
+import io.understudy.storage.directory.FileReplication;
+import io.understudy.storage.registry.StorageEngines;
+import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.SeedSource;
+import io.understudy.storage.replica.Seeds;
+import io.understudy.storage.replica.Upstream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -144,14 +143,14 @@ public record Instances(
                 .orElse(null);
     }
 
-    ServiceBodies bodies(InstanceName instance, Collection<DatabaseEngine> engines) {
+    ServiceBodies bodies(InstanceName instance, Collection<Replica> engines) {
         return new ServiceBodies(
                 instance,
                 node,
                 data,
                 children,
                 jdbc,
-                () -> engines.stream().map(DatabaseEngine::access).toList());
+                () -> engines.stream().map(Replica::access).toList());
     }
 
     ServiceRunner services(
@@ -181,8 +180,7 @@ public record Instances(
         return settings.alone() ? Optional.empty() : member(settings.peer());
     }
 
-    DatabaseEngine engine(InstanceParts parts, DatabaseConfiguration database)
-            throws DatabaseException {
+    Replica engine(InstanceParts parts, DatabaseConfiguration database) throws DatabaseException {
         InstanceName instance = parts.instance().name();
         Member self = member(node.name()).orElseThrow();
         List<String> own =
@@ -203,20 +201,10 @@ public record Instances(
                         () -> parts.partner().orElseThrow().name(),
                         instance,
                         database.name());
-        return switch (database.engine()) {
-            case MARIADB -> new MariaDbEngine(place, children, seeds, workers, nanos);
-            case POSTGRESQL ->
-                    place.isAdopted()
-                            ? PostgresEngine.adopted(place, children, seeds, workers, nanos)
-                            : new PostgresEngine(
-                                    place,
-                                    PostgresBinaries.of(
-                                            node.postgresqlDirectory(), data.resolve("cache")),
-                                    children,
-                                    seeds,
-                                    workers,
-                                    nanos);
-        };
+        return StorageEngines.of(database)
+                .replica(
+                        place,
+                        new ReplicatingEngine.Context(node, children, seeds, workers, nanos));
     }
 
     /** Where the other node is reached now, the best first. */

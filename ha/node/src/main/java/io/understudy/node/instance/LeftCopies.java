@@ -1,9 +1,9 @@
 package io.understudy.node.instance;
 
 import io.understudy.core.instance.InstanceName;
-import io.understudy.node.database.DatabaseException;
 import io.understudy.node.history.Happenings;
 import io.understudy.os.files.DurableFile;
+import io.understudy.storage.replica.DatabaseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PathState;
-import io.understudy.node.database.DatabaseEngine;
-import io.understudy.node.database.DatabaseException;
-import io.understudy.node.database.Progress;
-import io.understudy.node.database.StandbyResult;
-import io.understudy.node.database.Upstream;
+import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.Progress;
+import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.StandbyResult;
+import io.understudy.storage.replica.Upstream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class StandbyCopies {
 
     private static final System.Logger LOG = System.getLogger(StandbyCopies.class.getName());
 
-    private final Map<String, DatabaseEngine> engines;
+    private final Map<String, Replica> engines;
     private final Function<String, Upstream> upstreamOf;
     private final BiConsumer<String, StandbyResult> listener;
     private volatile Epoch followed = Epoch.NONE;
@@ -31,7 +31,7 @@ final class StandbyCopies {
      * @param upstreamOf the peer's address of a database
      */
     StandbyCopies(
-            Map<String, DatabaseEngine> engines,
+            Map<String, Replica> engines,
             Function<String, Upstream> upstreamOf,
             BiConsumer<String, StandbyResult> listener) {
         this.engines = engines;
@@ -44,12 +44,12 @@ final class StandbyCopies {
             throws DatabaseException, InterruptedException {
         followed = epoch;
         lossEpoch = loss;
-        for (Map.Entry<String, DatabaseEngine> e : engines.entrySet()) {
+        for (Map.Entry<String, Replica> e : engines.entrySet()) {
             follow(e.getKey(), e.getValue(), limit);
         }
     }
 
-    private void follow(String name, DatabaseEngine engine, Duration limit)
+    private void follow(String name, Replica engine, Duration limit)
             throws DatabaseException, InterruptedException {
         Upstream upstream = upstreamOf.apply(name);
         StandbyResult result =
@@ -68,8 +68,8 @@ final class StandbyCopies {
      * miss nothing by it, and the next move finds them ready. Waits for them.
      */
     void configured(Duration limit) throws InterruptedException {
-        for (Map.Entry<String, DatabaseEngine> e : engines.entrySet()) {
-            DatabaseEngine engine = e.getValue();
+        for (Map.Entry<String, Replica> e : engines.entrySet()) {
+            Replica engine = e.getValue();
             try {
                 engine.partnerChanged();
                 boolean follows = engine.observe().role() == DatabaseRole.STANDBY;

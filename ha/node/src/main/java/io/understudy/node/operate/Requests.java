@@ -15,7 +15,6 @@ import io.understudy.core.recovery.Settings;
 import io.understudy.core.view.FileSyncView;
 import io.understudy.core.view.OperationView;
 import io.understudy.core.view.SetAsideView;
-import io.understudy.node.database.storage.SetAsideCopies;
 import io.understudy.node.face.Actions;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.OperatorCommand;
@@ -26,6 +25,7 @@ import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Operations;
 import io.understudy.node.recovery.OrderedFailover;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -287,7 +287,7 @@ public final class Requests implements Actions {
         } catch (ExecutionException | TimeoutException e) {
             throw new RefusedException(
                     ErrorCode.OUTCOME_UNKNOWN,
-                    Phrase.of("node-did-not-answer", peer, Trouble.of(e).phrase()));
+                    Phrase.of("node-did-not-answer", peer, Trouble.describe(e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RefusedException(

@@ -191,7 +191,7 @@ public final class HostDesk implements Hosts {
         } catch (ExecutionException | TimeoutException e) {
             throw new RefusedException(
                     ErrorCode.OUTCOME_UNKNOWN,
-                    Phrase.of("did-not-take", member, Trouble.of(e).phrase()),
+                    Phrase.of("did-not-take", member, Trouble.describe(e)),
                     Phrase.of("look-whether-runs-stop"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

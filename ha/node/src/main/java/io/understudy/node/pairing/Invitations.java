@@ -144,7 +144,7 @@ public final class Invitations implements AutoCloseable {
         } catch (IOException e) {
             throw new RefusedException(
                     ErrorCode.REFUSED,
-                    Phrase.of("cannot-let-hosts-in", node.name(), port, Trouble.of(e).phrase()),
+                    Phrase.of("cannot-let-hosts-in", node.name(), port, Trouble.describe(e)),
                     Phrase.of("if-understudy-setup-or"));
         }
     }

@@ -216,7 +216,7 @@ public final class PairDesk implements Pairing {
         } catch (ExecutionException | TimeoutException e) {
             throw new RefusedException(
                     ErrorCode.PEER_NOT_READY,
-                    Phrase.of("does-not-say-how", name, Trouble.of(e).phrase()),
+                    Phrase.of("does-not-say-how", name, Trouble.describe(e)),
                     Phrase.of("look-whether-runs-same"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,10 +2,10 @@ package io.understudy.node.pairing;
 
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.pairing.ServingTraits;
-import io.understudy.node.database.DatabaseException;
-import io.understudy.node.database.postgresql.PostgresBinaries;
 import io.understudy.node.status.NodeInfos;
 import io.understudy.os.process.Account;
+import io.understudy.storage.postgresql.tools.HostPostgres;
+import io.understudy.storage.replica.DatabaseException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -30,11 +30,9 @@ public record ServingLook(NodeConfiguration node, Path data) {
 
     private String postgresql() {
         try {
-            return PostgresBinaries.of(node.postgresqlDirectory(), data.resolve("cache")).version();
-        } catch (DatabaseException | IOException e) {
+            return HostPostgres.version(node, data).orElse(null);
+        } catch (DatabaseException e) {
             LOG.log(System.Logger.Level.WARNING, "No PostgreSQL on this host", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
         return null;
     }

@@ -6,7 +6,7 @@ import io.understudy.core.recovery.Refusal;
 import io.understudy.core.view.OperationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.report.PeerProblem;
-import io.understudy.text.Heard;
+import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,7 +83,7 @@ public final class Operations {
             if (entry.state.equals("RUNNING") && entry.instance.equals(instance)) {
                 entry.phases.add(new OperationView.Phase(tell.code().name(), since(entry)));
                 if (tell.code() == EventCode.MOVE_WAITING) {
-                    entry.progress = Heard.in(tell.details().get("why"));
+                    entry.progress = LegacyMessages.parse(tell.details().get("why"));
                 } else if (tell.details().containsKey("to")) {
                     // The move has gone on, or has been given up.
                     entry.progress = null;
@@ -93,7 +93,7 @@ public final class Operations {
                             Phrase.of(
                                     "on-node-said",
                                     tell.details().get("node"),
-                                    Heard.in(why.get()));
+                                    LegacyMessages.parse(why.get()));
                 }
             }
         }

@@ -30,8 +30,6 @@ import io.understudy.host.child.GuardLink;
 import io.understudy.host.thread.Coalesced;
 import io.understudy.host.thread.CommonBeat;
 import io.understudy.node.access.LastCopy;
-import io.understudy.node.database.DatabaseEngine;
-import io.understudy.node.database.DatabaseException;
 import io.understudy.node.history.DecisionRecorder;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.history.Moves;
@@ -41,6 +39,8 @@ import io.understudy.node.instance.LeftCopies;
 import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
 import io.understudy.node.report.ReadReports;
+import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.Replica;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,7 +161,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         return observations.of(instance);
     }
 
-    public Optional<DatabaseEngine> engine(InstanceName instance, String database) {
+    public Optional<Replica> engine(InstanceName instance, String database) {
         return loop(instance).map(loop -> loop.parts().engine(database));
     }
 

@@ -5,7 +5,6 @@ import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.config.database.DatabaseConfiguration;
-import io.understudy.core.config.database.DatabaseConfiguration.Engine;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
@@ -13,10 +12,9 @@ import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
-import io.understudy.node.database.adoption.Inspection;
-import io.understudy.node.database.adoption.ServerSurvey;
-import io.understudy.node.database.mariadb.MariaDbInspection;
-import io.understudy.node.database.postgresql.PostgresInspection;
+import io.understudy.storage.adoption.Inspection;
+import io.understudy.storage.adoption.ServerSurvey;
+import io.understudy.storage.registry.StorageEngines;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,9 +153,7 @@ public record AdoptionChecks(
                                     database,
                                     source,
                                     children,
-                                    database.engine() == Engine.MARIADB
-                                            ? MariaDbInspection::run
-                                            : PostgresInspection::run));
+                                    StorageEngines.of(database)));
                 }
             }
         } catch (InterruptedException e) {

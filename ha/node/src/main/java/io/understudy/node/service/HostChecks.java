@@ -10,7 +10,6 @@ import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.child.Children;
 import io.understudy.os.process.Account;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +53,7 @@ public record HostChecks(Children children, Path data) {
             try {
                 check(instance, service).forEach(why -> all.add(new Lack(field, why)));
             } catch (IOException e) {
-                all.add(new Lack(field, PhrasedException.of(e)));
+                all.add(new Lack(field, Phrase.cause(e)));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -63,7 +62,7 @@ public record HostChecks(Children children, Path data) {
             try {
                 Account.unprivileged();
             } catch (IOException e) {
-                all.add(new Lack(instance.name() + ".databases", PhrasedException.of(e)));
+                all.add(new Lack(instance.name() + ".databases", Phrase.cause(e)));
             }
         }
         for (DirectoryConfiguration directory : instance.files()) {
@@ -127,7 +126,7 @@ public record HostChecks(Children children, Path data) {
             // Reported below.
         } catch (IOException | InvalidPathException e) {
             return Optional.of(
-                    Phrase.of("heard.files-failed", directory.path(), Trouble.of(e).phrase()));
+                    Phrase.of("heard.files-failed", directory.path(), Trouble.describe(e)));
         }
         return Optional.of(Phrase.of("heard.files-no-directory", directory.path()));
     }

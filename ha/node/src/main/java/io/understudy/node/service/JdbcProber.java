@@ -73,7 +73,7 @@ public final class JdbcProber implements AutoCloseable {
             return ProbeResult.bad(Phrase.of("heard.jdbc", probe.url(), reason(e)));
         } catch (IOException e) {
             return ProbeResult.bad(
-                    Phrase.of("heard.jdbc-password", probe.url(), Trouble.of(e).phrase()));
+                    Phrase.of("heard.jdbc-password", probe.url(), Trouble.describe(e)));
         }
     }
 

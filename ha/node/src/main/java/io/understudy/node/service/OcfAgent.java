@@ -1,8 +1,8 @@
 package io.understudy.node.service;
 
 import io.understudy.core.config.service.ServiceConfiguration;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ record OcfAgent(Path root, String name) {
      */
     void require() throws IOException {
         if (!Files.isExecutable(file())) {
-            throw new PhrasedException(Phrase.of("no-agent", name, file()));
+            throw new PhrasedIOException(Phrase.of("no-agent", name, file()));
         }
     }
 

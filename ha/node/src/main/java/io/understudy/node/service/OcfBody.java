@@ -5,8 +5,8 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.os.process.CommandResult;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -55,12 +55,12 @@ final class OcfBody implements ServiceBody {
         metadata = commands.metadata(agent, METADATA_LIMIT);
         List<Phrase> wrong = metadata.problems(agent.name(), service.parameters());
         if (!wrong.isEmpty()) {
-            throw new PhrasedException(wrong.get(0));
+            throw new PhrasedIOException(wrong.get(0));
         }
         Optional<Phrase> refused =
                 commands.validate(service, agent, metadata, asOf, timers.startLimit());
         if (refused.isPresent()) {
-            throw new PhrasedException(refused.get());
+            throw new PhrasedIOException(refused.get());
         }
         group.make();
         commands.hold(group);

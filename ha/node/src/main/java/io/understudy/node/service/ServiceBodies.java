@@ -8,7 +8,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.ControlGroup;
-import io.understudy.node.database.DatabaseAccess;
+import io.understudy.storage.replica.DatabaseAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;

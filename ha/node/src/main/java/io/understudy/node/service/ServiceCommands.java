@@ -13,10 +13,10 @@ import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Launch;
 import io.understudy.host.process.LogFile;
 import io.understudy.host.process.Spawner;
-import io.understudy.node.database.DatabaseAccess;
 import io.understudy.os.process.CommandResult;
-import io.understudy.os.process.PhrasedException;
+import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ record ServiceCommands(
         try {
             return OcfMetadata.read(result.output());
         } catch (IOException e) {
-            throw new PhrasedException(
+            throw new PhrasedIOException(
                     result.timedOut()
                             ? Phrase.of("agent-late", agent.name(), limit.toSeconds())
                             : Phrase.of("agent-undescribed", agent.name(), e.getMessage()));

@@ -62,11 +62,11 @@ public final class ServiceLogs {
                     Phrase.of(
                             "log-cannot-be-read",
                             ServiceLog.file(data, instance, service),
-                            Trouble.of(e).phrase()));
+                            Trouble.describe(e)));
         } catch (ExecutionException | TimeoutException e) {
             throw new RefusedException(
                     ErrorCode.PEER_NOT_READY,
-                    Phrase.of("log-not-fetched", node, Trouble.of(e).phrase()),
+                    Phrase.of("log-not-fetched", node, Trouble.describe(e)),
                     Phrase.of(
                             "log-read-there",
                             ServiceLog.file(Path.of(""), instance, service),

@@ -53,8 +53,7 @@ final class ServiceProber {
             socket.connect(new InetSocketAddress(NAMES.find(host, limit), port), millis(limit));
             return ProbeResult.GOOD;
         } catch (IOException e) {
-            return ProbeResult.bad(
-                    Phrase.of("heard.tcp", host + ":" + port, Trouble.of(e).phrase()));
+            return ProbeResult.bad(Phrase.of("heard.tcp", host + ":" + port, Trouble.describe(e)));
         }
     }
 
@@ -80,7 +79,7 @@ final class ServiceProber {
                     ? ProbeResult.GOOD
                     : ProbeResult.bad(Phrase.of("heard.http-status", url, code));
         } catch (IOException | IllegalArgumentException e) {
-            return ProbeResult.bad(Phrase.of("heard.http", url, Trouble.of(e).phrase()));
+            return ProbeResult.bad(Phrase.of("heard.http", url, Trouble.describe(e)));
         }
     }
 

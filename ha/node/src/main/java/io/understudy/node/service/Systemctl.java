@@ -3,8 +3,8 @@ package io.understudy.node.service;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.Launch;
 import io.understudy.os.process.CommandResult;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ final class Systemctl {
     void requireRunning(Duration limit) throws IOException, InterruptedException {
         String state = run(List.of("is-system-running"), limit).lastLine().strip();
         if (!RUNS.contains(state)) {
-            throw new PhrasedException(Phrase.of("no-systemd", state));
+            throw new PhrasedIOException(Phrase.of("no-systemd", state));
         }
     }
 
@@ -80,7 +80,7 @@ final class Systemctl {
         CommandResult result =
                 run(List.of("show", "--property=" + SystemdUnit.PROPERTIES, unit), limit);
         if (!result.succeeded()) {
-            throw new PhrasedException(
+            throw new PhrasedIOException(
                     result.timedOut()
                             ? Phrase.of("systemd-late", unit, limit.toMillis())
                             : Phrase.of("systemd-silent", unit, result.lastLine()));

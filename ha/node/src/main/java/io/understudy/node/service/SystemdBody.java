@@ -5,8 +5,8 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.os.process.CommandResult;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class SystemdBody implements ServiceBody {
         seen = systemctl.show(unit, ASK_LIMIT);
         Optional<Phrase> unfit = seen.unfit();
         if (unfit.isPresent()) {
-            throw new PhrasedException(unfit.get());
+            throw new PhrasedIOException(unfit.get());
         }
         touched = true;
         if (!seen.isOver()) {
@@ -77,7 +77,7 @@ final class SystemdBody implements ServiceBody {
         }
         if (isHollow()) {
             end(timers.stopLimit(), seen.triggers());
-            throw new PhrasedException(seen.hollow());
+            throw new PhrasedIOException(seen.hollow());
         }
     }
 

@@ -10,8 +10,9 @@ import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.core.view.SplitsView.SplitCopyState;
 import io.understudy.node.access.ColdData;
 import io.understudy.node.access.ServedRecord;
-import io.understudy.node.database.DatabaseEngine;
-import io.understudy.node.database.storage.SplitCopies;
+import io.understudy.storage.data.SplitCopies;
+import io.understudy.storage.replica.DifferenceSink;
+import io.understudy.storage.replica.Replica;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -35,14 +36,14 @@ public final class LoserData {
 
     private final SplitCopies copies;
     private final ServedRecord served;
-    private final BiFunction<InstanceName, String, Optional<DatabaseEngine>> engines;
+    private final BiFunction<InstanceName, String, Optional<Replica>> engines;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile Optional<ColdData> cold = Optional.empty();
 
     public LoserData(
             SplitCopies copies,
             ServedRecord served,
-            BiFunction<InstanceName, String, Optional<DatabaseEngine>> engines) {
+            BiFunction<InstanceName, String, Optional<Replica>> engines) {
         this.copies = copies;
         this.served = served;
         this.engines = engines;
@@ -158,14 +159,14 @@ public final class LoserData {
     private SplitDatabase compare(SplitCopy copy, DifferenceSink sink)
             throws InterruptedIOException {
         try {
-            DatabaseEngine engine =
+            Replica engine =
                     engines.apply(InstanceName.of(copy.instance()), copy.database())
                             .orElseThrow(
                                     () ->
                                             new IOException(
                                                     "it is no longer configured; its files are in "
                                                             + copy.path()));
-            return new DatabaseComparer(copy, engine, sink).run();
+            return engine.compareSetAside(copy, sink);
         } catch (SQLException | IOException e) {
             return failed(copy.instance(), copy.database(), e);
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package io.understudy.node.split;
 
+import io.understudy.storage.replica.DifferenceSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.understudy.node.split;
 
+import io.understudy.storage.replica.DifferenceSink;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -141,8 +141,7 @@ public record Explanations(
         } catch (IOException e) {
             throw new RefusedException(
                     ErrorCode.INTERNAL_ERROR,
-                    Phrase.of(
-                            "recorded-decisions-node-cannot", node.name(), Trouble.of(e).phrase()));
+                    Phrase.of("recorded-decisions-node-cannot", node.name(), Trouble.describe(e)));
         }
     }
 

@@ -15,8 +15,8 @@ import io.understudy.host.arbiter.FenceDrill;
 import io.understudy.host.arbiter.FenceFiles;
 import io.understudy.host.arbiter.GatewayMonitor;
 import io.understudy.host.arbiter.Share;
-import io.understudy.os.process.PhrasedException;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +110,7 @@ class ArbiterPoliciesTest {
     private static void assertFails(String key, Executable action) {
         assertEquals(
                 "heard.arbiter." + key,
-                PhrasedException.of(assertThrows(PhrasedException.class, action)).key());
+                Phrase.cause(assertThrows(PhrasedIOException.class, action)).key());
     }
 
     @Test

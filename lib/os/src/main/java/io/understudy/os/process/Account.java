@@ -1,6 +1,7 @@
 package io.understudy.os.process;
 
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public record Account(String user, String group, boolean allGroups) {
                 return Optional.of(account);
             }
         }
-        throw new PhrasedException(Phrase.of("no-account"));
+        throw new PhrasedIOException(Phrase.of("no-account"));
     }
 
     /** Returns whether this node runs as root. */

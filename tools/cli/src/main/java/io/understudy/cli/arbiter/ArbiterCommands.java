@@ -15,7 +15,8 @@ import io.understudy.host.arbiter.FenceAgent;
 import io.understudy.host.arbiter.FenceDrill;
 import io.understudy.host.arbiter.FenceFiles;
 import io.understudy.host.arbiter.Share;
-import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -70,11 +71,9 @@ public final class ArbiterCommands {
                                 .orElseThrow(
                                         () -> console.failure(ExitCode.FAILED, "arbiter.none")));
                 return ExitCode.DONE;
-            } catch (PhrasedException e) {
+            } catch (PhrasedIOException e) {
                 throw new Failure(
-                        ExitCode.FAILED,
-                        PhrasedException.of(e).in(console.messages().locale()),
-                        "");
+                        ExitCode.FAILED, Phrase.cause(e).in(console.messages().locale()), "");
             } catch (IOException e) {
                 throw console.failure(ExitCode.FAILED, "arbiter.data", setup.data(), e);
             }
@@ -89,7 +88,7 @@ public final class ArbiterCommands {
             return console.failure(ExitCode.FAILED, "arbiter.lacks", config, key);
         }
 
-        final FenceAgent agent(ArbiterSettings settings) throws PhrasedException {
+        final FenceAgent agent(ArbiterSettings settings) throws PhrasedIOException {
             if (settings.fenceAgent().isEmpty()) {
                 throw lacks("cluster.fence-agent");
             }

@@ -1,9 +1,9 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.Passphrase;
 import io.understudy.cli.Console;
 import io.understudy.cli.Failure;
-import io.understudy.cluster.backup.ArchiveReader;
-import io.understudy.cluster.backup.Passphrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.BackupManifest;
+import io.understudy.backup.archive.Passphrase;
 import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.text.Columns;
-import io.understudy.cluster.backup.BackupException;
-import io.understudy.cluster.backup.BackupManifest;
-import io.understudy.cluster.backup.HostFile;
-import io.understudy.cluster.backup.Passphrase;
 import io.understudy.cluster.document.SavedFile;
+import io.understudy.cluster.join.HostFile;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ public final class ClusterBackupCommands {
         Locale locale = console.messages().locale();
         return new Failure(
                 ExitCode.FAILED,
-                console.messages().text("archive.failed", archive, known.problem().in(locale)),
+                console.messages().text("archive.failed", archive, known.phrase().in(locale)),
                 known.next().in(locale));
     }
 

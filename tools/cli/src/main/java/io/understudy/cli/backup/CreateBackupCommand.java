@@ -1,6 +1,10 @@
 package io.understudy.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.BackupManifest;
+import io.understudy.backup.archive.Passphrase;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -8,10 +12,6 @@ import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.cli.remote.RestPath;
 import io.understudy.cli.show.Bytes;
-import io.understudy.cluster.backup.ArchiveReader;
-import io.understudy.cluster.backup.BackupException;
-import io.understudy.cluster.backup.BackupManifest;
-import io.understudy.cluster.backup.Passphrase;
 import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

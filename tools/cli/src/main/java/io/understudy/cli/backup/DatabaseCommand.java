@@ -1,10 +1,10 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.BackupManifest;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.cli.database.DatabaseLogin;
-import io.understudy.cluster.backup.ArchiveReader;
-import io.understudy.cluster.backup.BackupManifest;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

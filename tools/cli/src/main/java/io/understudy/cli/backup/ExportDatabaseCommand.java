@@ -2,8 +2,8 @@ package io.understudy.cli.backup;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.database.DatabaseDumper;
-import io.understudy.cli.database.DatabaseLogin;
-import io.understudy.cli.database.DumpFormat;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
+import io.understudy.storage.postgresql.tools.DumpFormat;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

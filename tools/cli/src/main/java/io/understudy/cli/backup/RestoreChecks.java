@@ -1,9 +1,9 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.BackupManifest;
+import io.understudy.backup.archive.RestorePlan;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.cluster.backup.BackupManifest;
-import io.understudy.cluster.backup.RestorePlan;
 import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.group.InstanceConfiguration;

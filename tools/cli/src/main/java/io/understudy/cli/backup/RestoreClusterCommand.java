@@ -1,15 +1,15 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.BackupManifest;
+import io.understudy.backup.archive.NodeRestore;
+import io.understudy.backup.archive.RestorePlan;
+import io.understudy.backup.archive.RestoreRecord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.DataDirectory;
 import io.understudy.cli.node.NodeSetup;
 import io.understudy.cli.setup.RestoredHost;
-import io.understudy.cluster.backup.ArchiveReader;
-import io.understudy.cluster.backup.BackupManifest;
-import io.understudy.cluster.backup.NodeRestore;
-import io.understudy.cluster.backup.RestorePlan;
-import io.understudy.cluster.backup.RestoreRecord;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.os.files.DurableFile;
@@ -67,7 +67,7 @@ final class RestoreClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (ArchiveReader reader = archive.open(console)) {
-            OfflinePostgres.requireSameMajor(reader.manifest());
+            DatabaseRecovery.requireSameMajor(reader.manifest());
             if (!completeJoinedNode(reader)) {
                 restore(reader);
             }
@@ -85,7 +85,7 @@ final class RestoreClusterCommand implements Callable<Integer> {
         NodeConfiguration self = NodeFile.read(host.properties()).orThrow();
         boolean demo = self.clusterName().equals("demo") && !target.nodeFile().endsWith(NODE_FILE);
         if (!awaitsMembers(target, plan.manifest())) {
-            try (OfflinePostgres postgres = postgres(self, target.data())) {
+            try (DatabaseRecovery postgres = postgres(self, target.data())) {
                 NodeRestore restore = nodeRestore(target, postgres);
                 restore.requireEmpty();
                 checks.requireOldNodesDown();
@@ -179,7 +179,7 @@ final class RestoreClusterCommand implements Callable<Integer> {
         }
         DataDirectory locked = DataDirectory.open(setup.data(), setup.node().name(), console);
         try (locked;
-                OfflinePostgres postgres = postgres(setup.node(), setup.data())) {
+                DatabaseRecovery postgres = postgres(setup.node(), setup.data())) {
             nodeRestore(
                             new NodeRestore.Target(setup.file(), setup.secret(), setup.data()),
                             postgres)
@@ -190,16 +190,16 @@ final class RestoreClusterCommand implements Callable<Integer> {
         return true;
     }
 
-    private OfflinePostgres postgres(NodeConfiguration self, Path into) {
-        return new OfflinePostgres(
+    private DatabaseRecovery postgres(NodeConfiguration self, Path into) {
+        return new DatabaseRecovery(
                 console, self.postgresqlDirectory().map(Path::of), into.resolve("cache"));
     }
 
-    private static NodeRestore nodeRestore(NodeRestore.Target target, OfflinePostgres postgres) {
+    private static NodeRestore nodeRestore(NodeRestore.Target target, DatabaseRecovery postgres) {
         return new NodeRestore(
                 target,
                 (database, unpacked) -> {
-                    postgres.recover(database, target.data(), unpacked);
+                    postgres.recover(database, target.data(), unpacked, Optional.empty());
                     postgres.sync(unpacked);
                 });
     }

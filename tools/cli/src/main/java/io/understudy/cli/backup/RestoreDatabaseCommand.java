@@ -1,8 +1,8 @@
 package io.understudy.cli.backup;
 
 import io.understudy.cli.Console;
-import io.understudy.cli.database.DatabaseLogin;
-import io.understudy.text.ShellWord;
+import io.understudy.storage.postgresql.tools.ClientTools;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,15 +24,7 @@ final class RestoreDatabaseCommand extends DatabaseCommand {
 
     @Override
     void use(TemporaryDatabase server, DatabaseLogin login) throws InterruptedException {
-        console.say(
-                "archive.serving",
-                "PGPASSWORD=$(cat %s) psql -h %s -p %s -U %s %s"
-                        .formatted(
-                                ShellWord.of(server.passwordFile()),
-                                login.host(),
-                                login.port(),
-                                login.user(),
-                                login.database()));
+        console.say("archive.serving", ClientTools.connectCommand(login, server.passwordFile()));
         server.awaitEnd();
     }
 }

@@ -1,19 +1,18 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.BackupManifest;
 import io.understudy.cli.Console;
-import io.understudy.cli.database.DatabaseLogin;
-import io.understudy.cluster.backup.ArchiveReader;
-import io.understudy.cluster.backup.BackupException;
-import io.understudy.cluster.backup.BackupManifest;
 import io.understudy.host.process.Child;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.threads.Threads;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
+import io.understudy.storage.postgresql.tools.OfflinePostgres;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,24 +20,21 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import org.postgresql.util.PasswordUtil;
 
 /** One database of an archive on a server of its own. Closing it, or Ctrl-C, deletes it. */
 final class TemporaryDatabase implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
-    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Path root;
-    private final OfflinePostgres postgres;
+    private final DatabaseRecovery postgres;
     private final Thread hook = Threads.create("understudy-remove-database", this::remove);
     private volatile Child server;
 
     TemporaryDatabase(Console console, Path parent, Optional<Path> programs) throws IOException {
         root = Files.createTempDirectory(parent.toAbsolutePath(), "understudy-restored-");
-        postgres = new OfflinePostgres(console, programs, root.resolve("cache"));
+        postgres = new DatabaseRecovery(console, programs, root.resolve("cache"));
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
@@ -50,7 +46,7 @@ final class TemporaryDatabase implements AutoCloseable {
      */
     DatabaseLogin start(ArchiveReader archive, BackupManifest.Database database, int port)
             throws IOException, InterruptedException {
-        OfflinePostgres.requireSameMajor(archive.manifest());
+        DatabaseRecovery.requireSameMajor(archive.manifest());
         Path data =
                 Files.createDirectory(
                         root.resolve("data"),
@@ -65,38 +61,19 @@ final class TemporaryDatabase implements AutoCloseable {
                     }
                 });
         String password = UUID.randomUUID().toString();
-        postgres.recover(
-                database,
-                root,
-                data,
-                "ALTER ROLE \"%s\" PASSWORD '%s'"
-                        .formatted(
-                                database.name(),
-                                PasswordUtil.encodeScramSha256(password.toCharArray())));
+        postgres.recover(database, root, data, Optional.of(password));
         DurableFile.replace(passwordFile(), (password + "\n").getBytes(StandardCharsets.US_ASCII));
         server = postgres.start(database, data, chosen, root.resolve("log"));
-        awaitReady(database, data);
+
         return new DatabaseLogin(HOST, chosen, database.name(), database.name(), password);
     }
 
     private static int freePort(int wanted) throws IOException {
-        try (ServerSocket socket = new ServerSocket(wanted, 1, InetAddress.getByName(HOST))) {
-            return socket.getLocalPort();
+        try {
+            return OfflinePostgres.freePort(wanted);
         } catch (BindException | IllegalArgumentException e) {
             throw new BackupException(
                     Phrase.of("backup.port-unavailable", wanted), Phrase.of("backup.other-port"));
-        }
-    }
-
-    private void awaitReady(BackupManifest.Database database, Path data)
-            throws IOException, InterruptedException {
-        Path state = data.resolve("postmaster.pid");
-        long start = System.nanoTime();
-        while (!Files.exists(state) || !Files.readString(state).contains("\nready")) {
-            if (server.awaitEnd(POLL) || System.nanoTime() - start > START_LIMIT.toNanos()) {
-                throw OfflinePostgres.unusable(
-                        database, Files.readString(root.resolve("log")).strip());
-            }
         }
     }
 

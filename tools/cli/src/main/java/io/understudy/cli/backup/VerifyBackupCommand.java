@@ -1,9 +1,9 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.RestorePlan;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.cluster.backup.ArchiveReader;
-import io.understudy.cluster.backup.RestorePlan;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -3,7 +3,13 @@ package io.understudy.cli.database;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
+import io.understudy.core.database.PostgresRelease;
 import io.understudy.os.files.DurableFile;
+import io.understudy.storage.postgresql.tools.ClientTools;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
+import io.understudy.storage.postgresql.tools.DumpFormat;
+import io.understudy.storage.postgresql.tools.SqlDumpWriter;
+import io.understudy.storage.postgresql.tools.UnsupportedObjectsException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +22,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Dumps a database with the host's pg_dump, or with {@link SqlDumpWriter} if it has none. */
@@ -68,16 +73,14 @@ public final class DatabaseDumper {
     private void write(DatabaseLogin login, DumpFormat format, OutputStream target)
             throws IOException {
         OutputStream out = new BufferedOutputStream(target, BUFFER_BYTES);
-        Optional<Path> pgDump =
-                new ClientPrograms(console.environment())
-                        .find("pg_dump", ClientPrograms.SERVER_VERSION);
+        Optional<ProcessBuilder> pgDump =
+                new ClientTools(console.environment()).dump(login, format);
         if (pgDump.isPresent()) {
-            run(pgDump.get(), login, format, out);
+            run(pgDump.get(), login, out);
         } else if (format == DumpFormat.PLAIN) {
             writeScript(login, out);
         } else {
-            throw console.failure(
-                    ExitCode.FAILED, "sql.needs-pg-dump", ClientPrograms.SERVER_VERSION);
+            throw console.failure(ExitCode.FAILED, "sql.needs-pg-dump", PostgresRelease.MAJOR);
         }
         out.flush();
     }
@@ -91,29 +94,22 @@ public final class DatabaseDumper {
                     "sql.unsupported-objects",
                     login.database(),
                     e.getMessage(),
-                    ClientPrograms.SERVER_VERSION);
+                    PostgresRelease.MAJOR);
         } catch (SQLException e) {
             throw console.failure(ExitCode.FAILED, "sql.dump-failed", login, e.getMessage());
         }
     }
 
-    private void run(Path pgDump, DatabaseLogin login, DumpFormat format, OutputStream out)
+    private void run(ProcessBuilder builder, DatabaseLogin login, OutputStream out)
             throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        pgDump.toString(),
-                        "--format=" + format.name().toLowerCase(Locale.ROOT),
-                        "--no-owner",
-                        "--no-privileges",
-                        "--no-password",
-                        "--lock-wait-timeout=" + SqlDumpWriter.LOCK_TIMEOUT.toMillis());
-        login.exportTo(builder.environment());
         Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (InputStream dump = process.getInputStream()) {
             dump.transferTo(out);
             int exitCode = process.onExit().join().exitValue();
             if (exitCode != 0) {
-                String cause = console.messages().text("sql.exit-code", pgDump, exitCode);
+                String cause =
+                        console.messages()
+                                .text("sql.exit-code", builder.command().get(0), exitCode);
                 throw console.failure(ExitCode.FAILED, "sql.dump-failed", login, cause);
             }
         } finally {

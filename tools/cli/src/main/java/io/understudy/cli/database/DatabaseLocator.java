@@ -6,6 +6,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.NodeOptions;
 import io.understudy.core.config.database.ColdDatabase;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

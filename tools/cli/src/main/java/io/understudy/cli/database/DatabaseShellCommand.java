@@ -6,6 +6,8 @@ import com.sun.jna.Pointer;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.storage.postgresql.tools.ClientTools;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,11 +17,8 @@ import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,9 +27,6 @@ import picocli.CommandLine.Parameters;
 /** {@code understudy db shell}: opens psql, or the built-in shell, on a database's primary. */
 @Command(name = "shell")
 public final class DatabaseShellCommand extends RemoteCommand {
-
-    /** The first psql that can sign in with SCRAM. */
-    private static final int MIN_PSQL_VERSION = 10;
 
     private static final int SIGINT = 2;
     private static final long SIG_IGN = 1;
@@ -57,10 +53,10 @@ public final class DatabaseShellCommand extends RemoteCommand {
             throw console.failure(ExitCode.USAGE, "sql.no-json");
         }
         DatabaseLogin login = new DatabaseLocator(console, node).locate(database);
-        Optional<Path> psql =
-                new ClientPrograms(console.environment()).find("psql", MIN_PSQL_VERSION);
+        Optional<ProcessBuilder> shell =
+                new ClientTools(console.environment()).shell(login, Optional.ofNullable(command));
         try {
-            return psql.isPresent() ? runPsql(psql.get(), login) : runBuiltIn(login);
+            return shell.isPresent() ? run(shell.get()) : runBuiltIn(login);
         } catch (CharacterCodingException e) {
             throw console.failure(ExitCode.FAILED, "sql.not-utf8");
         } catch (IOException | SQLException e) {
@@ -72,15 +68,8 @@ public final class DatabaseShellCommand extends RemoteCommand {
         return command == null && console.terminal();
     }
 
-    private int runPsql(Path psql, DatabaseLogin login) throws IOException {
-        List<String> arguments =
-                new ArrayList<>(List.of(psql.toString(), "--no-password", "--set=ON_ERROR_STOP=1"));
-        if (command != null) {
-            arguments.add("--command=" + command);
-        }
-        ProcessBuilder builder = new ProcessBuilder(arguments).inheritIO();
-        login.exportTo(builder.environment());
-        Process process = builder.start();
+    private int run(ProcessBuilder shell) throws IOException {
+        Process process = shell.inheritIO().start();
         if (isInteractive()) {
             // Ctrl-C cancels a query in psql, and must not end this process under it.
             NativeLibrary.getInstance(Platform.C_LIBRARY_NAME)

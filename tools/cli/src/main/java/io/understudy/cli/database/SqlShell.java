@@ -3,6 +3,7 @@ package io.understudy.cli.database;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
+import io.understudy.storage.postgresql.tools.ClientTools;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,9 +26,6 @@ final class SqlShell {
 
     private static final Pattern COPY_IN = Pattern.compile("(?is)copy\\s.*\\sfrom\\s+stdin\\b.*");
     private static final Pattern COPY_OUT = Pattern.compile("(?is)copy\\b.*\\bto\\s+stdout\\b.*");
-    private static final String LIST_TABLES =
-            "SELECT schemaname AS schema, tablename AS name FROM pg_catalog.pg_tables"
-                    + " WHERE schemaname NOT IN ('pg_catalog', 'information_schema') ORDER BY 1, 2";
 
     private final Console console;
     private final Connection connection;
@@ -89,7 +87,7 @@ final class SqlShell {
 
     private void dispatch(String text) throws SQLException, IOException {
         if (text.equals("\\dt")) {
-            execute(LIST_TABLES);
+            execute(ClientTools.LIST_TABLES);
         } else if (text.matches("\\\\(un)?restrict .*")) {
             // pg_dump uses these to turn off psql's commands, which this shell does not have.
             return;

@@ -2,11 +2,13 @@ package io.understudy.cli.node;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.cli.Failure;
 import io.understudy.cli.archive.ClassArchive;
 import io.understudy.cli.remote.Endpoints;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.votes.RenewalSender;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.core.config.parse.Problem;
 import io.understudy.host.address.HostAddresses;
 import io.understudy.host.guard.Guard;
 import io.understudy.host.guard.GuardSocket;
@@ -19,12 +21,14 @@ import io.understudy.host.port.PortGate;
 import io.understudy.host.systemd.OwnUnit;
 import io.understudy.host.systemd.ServiceManager;
 import io.understudy.os.threads.Threads;
+import io.understudy.storage.postgresql.tools.HostPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -85,7 +89,7 @@ final class Launcher {
                     keep(DataDirectory.open(setup.data(), setup.node().name(), console));
             Registry registry = clear(data, setup);
             Ports.check(setup.node(), console);
-            HostPostgres.check(setup, console);
+            checkPostgres(setup, console);
             Admittance.check(setup, manner.recover(), console);
             Archives archives = new Archives(distribution, setup.data());
             AppServer server =
@@ -280,5 +284,21 @@ final class Launcher {
         }
         closed.countDown();
         output.drain();
+    }
+
+    /**
+     * Runs the program that the node file names, as the account that will.
+     *
+     * @throws Failure naming what is wrong with it and what to do
+     */
+    private static void checkPostgres(NodeSetup setup, Console console) {
+        Optional<Problem> problem = setup.node().postgresqlDirectory().flatMap(HostPostgres::look);
+        if (problem.isPresent()) {
+            throw new Failure(
+                    ExitCode.FAILED,
+                    console.messages().text("node.file.wrong", setup.file()),
+                    console.messages().text("node.file.wrong.next"),
+                    List.of(problem.get().in(console.messages().locale())));
+        }
     }
 }

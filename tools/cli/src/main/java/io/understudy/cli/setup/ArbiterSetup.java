@@ -11,7 +11,8 @@ import io.understudy.core.explain.Protections;
 import io.understudy.core.view.ProtectionView;
 import io.understudy.host.arbiter.ArbiterCheck;
 import io.understudy.host.arbiter.Share;
-import io.understudy.os.process.PhrasedException;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import io.understudy.text.ShellWord;
 import java.nio.file.Path;
 
@@ -41,7 +42,7 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
                 share().prepareNew();
             }
             test();
-        } catch (PhrasedException e) {
+        } catch (PhrasedIOException e) {
             throw failure(failureKey, e);
         }
     }
@@ -50,7 +51,7 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
     void check() {
         try {
             test();
-        } catch (PhrasedException e) {
+        } catch (PhrasedIOException e) {
             throw failure("join.arbiter", e);
         }
     }
@@ -62,7 +63,7 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
         }
     }
 
-    private void test() throws PhrasedException {
+    private void test() throws PhrasedIOException {
         if (node.arbiter().isPresent()) {
             ArbiterCheck.run(node);
         }
@@ -79,8 +80,8 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
                 node.name().value());
     }
 
-    private Failure failure(String key, PhrasedException cause) {
+    private Failure failure(String key, PhrasedIOException cause) {
         return console.failure(
-                ExitCode.FAILED, key, PhrasedException.of(cause).in(console.messages().locale()));
+                ExitCode.FAILED, key, Phrase.cause(cause).in(console.messages().locale()));
     }
 }

@@ -1,10 +1,10 @@
 package io.understudy.cli.setup;
 
+import io.understudy.backup.archive.RestoreRecord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.NodeSetup;
-import io.understudy.cluster.backup.HostFile;
-import io.understudy.cluster.backup.RestoreRecord;
+import io.understudy.cluster.join.HostFile;
 import io.understudy.cluster.join.Joining;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.NodeConfiguration;

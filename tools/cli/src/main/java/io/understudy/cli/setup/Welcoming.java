@@ -1,8 +1,8 @@
 package io.understudy.cli.setup;
 
+import io.understudy.backup.archive.RestoreRecord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.cluster.backup.RestoreRecord;
 import io.understudy.cluster.join.Invitation;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration;

@@ -4,6 +4,7 @@ import io.understudy.cli.text.CommandTexts;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.EventView;
 import io.understudy.core.view.ExplanationView;
+import io.understudy.text.Phrase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -95,5 +96,10 @@ public final class AnswerWords {
     /** Returns a text of the command. */
     public String text(String key, Object... arguments) {
         return messages.text(key, arguments);
+    }
+
+    /** Returns a coded message in the user's language; null for null. */
+    public String heard(Phrase message) {
+        return message == null ? null : shared.text(message);
     }
 }

@@ -198,7 +198,7 @@ public final class SupportCommand extends RemoteCommand {
                     }
                 }
             } catch (NoSuchFileException | AccessDeniedException e) {
-                missing.put(name + " logs", Trouble.of(e).phrase().in(console.messages().locale()));
+                missing.put(name + " logs", Trouble.describe(e).in(console.messages().locale()));
             }
         }
     }

@@ -7,7 +7,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.membership.MembershipPhase;
-import io.understudy.text.Heard;
+import io.understudy.text.LegacyMessages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class WitnessCommands {
             console.out()
                     .println(
                             "  "
-                                    + Heard.in(view.get("waitingFor").asText())
+                                    + LegacyMessages.parse(view.get("waitingFor").asText())
                                             .in(console.messages().locale()));
         }
         console.out().flush();

@@ -6,6 +6,7 @@ import io.understudy.core.view.CopiesView;
 import io.understudy.core.view.CopyRunView;
 import io.understudy.core.view.CopySetView;
 import io.understudy.core.view.PreflightView;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 
@@ -37,7 +38,11 @@ final class Views {
                         "beta", PERF_SET, TUESDAY, 7, PERF_SET, TUESDAY, false, null, true, null);
         CopySetView.Drill drill =
                 new CopySetView.Drill(
-                        "old", MONDAY, false, 61_000, "Table port has 11 rows in place of 12.");
+                        "old",
+                        MONDAY,
+                        false,
+                        61_000,
+                        Phrase.plain("Table port has 11 rows in place of 12."));
         CopiesView.Copy own =
                 new CopiesView.Copy(
                         "beta",
@@ -114,8 +119,8 @@ final class Views {
                 percent,
                 22_334_668L,
                 65L,
-                problem,
-                problem == null ? null : "Make room on beta.",
+                problem == null ? null : Phrase.plain(problem),
+                problem == null ? null : Phrase.plain("Make room on beta."),
                 List.of());
     }
 

@@ -11,6 +11,8 @@ import io.understudy.cli.Failure;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.remote.FakeNode;
 import io.understudy.part.store.PartPostgres;
+import io.understudy.storage.postgresql.tools.ClientTools;
+import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -79,7 +81,7 @@ class DatabaseToolsTest {
         environment.put(
                 "UNDERSTUDY_TOKEN_FILE",
                 Files.writeString(data.resolve("token"), FakeNode.TOKEN).toString());
-        environment.put(ClientPrograms.DIRECTORY_VARIABLE, data.toString());
+        environment.put(ClientTools.DIRECTORY_VARIABLE, data.toString());
         terminal = new Terminal(environment, Locale.ROOT);
     }
 
@@ -281,7 +283,7 @@ class DatabaseToolsTest {
     void theHostsPgDumpWritesArchivesAndScriptsThatRestore() throws Exception {
         loadSample();
         succeed("db", "shell", source, "-c", "CREATE TABLE parted (a int) PARTITION BY LIST (a)");
-        environment.put(ClientPrograms.DIRECTORY_VARIABLE, clients().toString());
+        environment.put(ClientTools.DIRECTORY_VARIABLE, clients().toString());
         Path archive = data.resolve("dump.pgdump");
         succeed("db", "dump", source, "--format", "custom", "-o", archive.toString());
         String script = succeed("db", "dump", source);
@@ -292,7 +294,7 @@ class DatabaseToolsTest {
         String before = pgDump(source);
         postgres.query("DROP DATABASE " + target + " WITH (FORCE)");
         postgres.query("CREATE DATABASE " + target + " OWNER " + target);
-        environment.put(ClientPrograms.DIRECTORY_VARIABLE, data.toString());
+        environment.put(ClientTools.DIRECTORY_VARIABLE, data.toString());
         runScript(target, script.getBytes(UTF_8));
         assertEquals(before, pgDump(target));
     }

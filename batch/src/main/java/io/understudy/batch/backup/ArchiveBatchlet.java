@@ -1,0 +1,42 @@
+package io.understudy.batch.backup;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.cluster.ArchiveJobs;
+import io.understudy.backup.run.JobKey;
+import jakarta.annotation.PostConstruct;
+import jakarta.batch.api.Batchlet;
+import jakarta.batch.runtime.BatchStatus;
+import jakarta.batch.runtime.context.JobContext;
+import jakarta.inject.Inject;
+
+/** Base of the steps of the cluster backup jobs. */
+public abstract class ArchiveBatchlet implements Batchlet {
+    @Inject private JobContext context;
+    @Inject private BackupRuntime runtime;
+
+    private ArchiveJobs jobs;
+    private JobKey key;
+
+    @PostConstruct
+    void resolve() {
+        jobs = runtime.service(context).cluster().jobs();
+        key = BackupRuntime.key(context);
+    }
+
+    String execute(ArchiveJobs.Step step) throws BackupException {
+        jobs.execute(key, step);
+        return BatchStatus.COMPLETED.name();
+    }
+
+    @Override
+    public void stop() {
+        jobs.abort(key);
+    }
+
+    /** Runs the job's last step, and records the success. */
+    String finish(ArchiveJobs.Step step) throws BackupException {
+        String status = execute(step);
+        jobs.complete(key);
+        return status;
+    }
+}

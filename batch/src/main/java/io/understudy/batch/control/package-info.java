@@ -1,2 +1,0 @@
-/** The cold copies as faces see them. */
-package io.understudy.batch.control;

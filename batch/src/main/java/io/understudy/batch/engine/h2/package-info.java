@@ -1,2 +1,0 @@
-/** Copies of H2 databases, each a file that the service's process may have open. */
-package io.understudy.batch.engine.h2;

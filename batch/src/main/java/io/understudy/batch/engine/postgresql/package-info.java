@@ -1,5 +1,0 @@
-/**
- * Copies of PostgreSQL databases, made and loaded by the host's own {@code pg_dump} and {@code
- * pg_restore}.
- */
-package io.understudy.batch.engine.postgresql;

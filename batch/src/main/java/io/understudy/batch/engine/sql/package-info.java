@@ -1,2 +1,0 @@
-/** Questions and commands in a session, the same for every engine that speaks SQL. */
-package io.understudy.batch.engine.sql;

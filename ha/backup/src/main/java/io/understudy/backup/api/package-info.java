@@ -1,0 +1,2 @@
+/** What the REST resources use of backups. */
+package io.understudy.backup.api;

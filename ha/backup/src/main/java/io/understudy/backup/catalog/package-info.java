@@ -1,0 +1,2 @@
+/** Where backups lie, and their retention. */
+package io.understudy.backup.catalog;

@@ -1,0 +1,229 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.EntryWriter;
+import io.understudy.backup.catalog.CatalogEntry;
+import io.understudy.backup.catalog.Destination;
+import io.understudy.core.copy.Retention;
+import io.understudy.node.access.NodeAccess;
+import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
+import io.understudy.text.ShellWord;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A directory of archives. It may be shared with the other node and with other clusters, so only
+ * files whose names carry this cluster's ID and {@link Generation} are listed or deleted.
+ */
+final class ArchiveDirectory implements ArchiveLocation {
+
+    /** The databases may be on the same file system, and must not run out of space. */
+    private static final long RESERVE_BYTES = 256L << 20;
+
+    private static final long CHECK_EVERY_BYTES = 8L << 20;
+    private static final String PARTIAL = ".part";
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
+
+    private final Destination destination;
+    private final BackupPlan.Setup setup;
+    private final Path path;
+    private final String node;
+    private final String prefix;
+    private final Pattern names;
+
+    ArchiveDirectory(NodeAccess access, BackupPlan plan) {
+        destination = new Destination(access.data(), plan.directory());
+        setup = Objects.requireNonNullElse(plan.setup(), new BackupPlan.Setup("", false));
+        path = destination.path();
+        node = access.node().name().value();
+        prefix =
+                access.node().clusterName()
+                        + "-"
+                        + access.derive("cluster-backup/id").substring(0, 8)
+                        + (plan.generation() == null ? "" : "-" + plan.generationId())
+                        + "-";
+        names =
+                Pattern.compile(
+                        Pattern.quote(prefix)
+                                + "([0-9]{8}T[0-9]{6}\\.[0-9]{3}Z)-([\\w-]+)-(manual|scheduled)"
+                                + "\\.backup");
+    }
+
+    String nameFor(Instant created, boolean scheduled) {
+        String kind = scheduled ? SCHEDULED : MANUAL;
+        return prefix + STAMP.format(created) + "-" + node + "-" + kind + ".backup";
+    }
+
+    /** Returns the complete archives, newest first. */
+    @Override
+    public List<CatalogEntry> list() throws IOException {
+        List<CatalogEntry> archives = new ArrayList<>();
+        for (String name : fileNames()) {
+            Matcher parts = names.matcher(name);
+            File file = path.resolve(name).toFile();
+            if (parts.matches() && file.isFile()) {
+                archives.add(
+                        new CatalogEntry(
+                                name,
+                                parts.group(3),
+                                node,
+                                file.getPath(),
+                                STAMP.parse(parts.group(1), Instant::from),
+                                file.length(),
+                                Retention.Outcome.RESTORED));
+            }
+        }
+        return archives;
+    }
+
+    private List<String> fileNames() throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            return files.map(file -> file.getFileName().toString())
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
+        } catch (NoSuchFileException none) {
+            return List.of();
+        }
+    }
+
+    /** Tests a directory that an operator chooses, and describes it for the other nodes. */
+    BackupPlan.Setup setUp() throws IOException {
+        requireWritable();
+        return new BackupPlan.Setup(UUID.randomUUID().toString(), destination.isMounted());
+    }
+
+    /** Creates the directory if necessary, and a file in it for a moment. */
+    private void requireWritable() throws IOException {
+        destination.create();
+        Files.delete(Files.createTempFile(path, ".understudy-", ".test"));
+    }
+
+    /** Throws if the directory is not the one that was set up, as when its share is gone. */
+    void requireUnchanged() throws IOException {
+        if ((setup.mounted() && !destination.isMounted()) || destination.isReplaced(setup.id())) {
+            throw new BackupException(
+                    Phrase.of("heard.backup-directory-replaced", path),
+                    Phrase.of("backup.mount-or-accept", node, ShellWord.of(path)));
+        }
+    }
+
+    /** Records the directory on this node if it exists, so that a later change is noticed. */
+    void remember() throws IOException {
+        requireUnchanged();
+        if (Files.isDirectory(path)) {
+            destination.accept(setup.id());
+        }
+    }
+
+    /** Writes an archive durably under its temporary name. */
+    void write(String name, EntryWriter.Content content, LongConsumer progress) throws IOException {
+        requireUnchanged();
+        requireWritable();
+        destination.accept(setup.id());
+        discardPartials();
+        FileStore store = Files.getFileStore(path);
+        try (FileChannel channel =
+                FileChannel.open(
+                        partial(name),
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")))) {
+            content.writeTo(new BufferedOutputStream(new Output(channel, store, progress)));
+            channel.force(true);
+        }
+    }
+
+    /** Syncs as it goes: a large backlog of dirty pages would stall the ledger's own syncs. */
+    private final class Output extends OutputStream {
+        private final FileChannel channel;
+        private final FileStore store;
+        private final LongConsumer progress;
+        private long nextCheck;
+
+        Output(FileChannel channel, FileStore store, LongConsumer progress) {
+            this.channel = channel;
+            this.store = store;
+            this.progress = progress;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            try {
+                if (channel.position() >= nextCheck) {
+                    nextCheck += CHECK_EVERY_BYTES;
+                    channel.force(false);
+                    long usable = store.getUsableSpace();
+                    if (usable < RESERVE_BYTES) {
+                        throw BackupException.noSpace(path, RESERVE_BYTES, usable);
+                    }
+                }
+                DurableFile.write(channel, Arrays.copyOfRange(bytes, offset, offset + length));
+                progress.accept(channel.position());
+            } catch (IOException e) {
+                throw BackupException.of(e);
+            }
+        }
+    }
+
+    Path partial(String name) {
+        return path.resolve(name + PARTIAL);
+    }
+
+    /** Gives a written archive its name. */
+    void publish(String name) throws IOException {
+        DurableFile.rename(partial(name), path.resolve(name));
+    }
+
+    /** Deletes the incomplete archives of this node. */
+    void discardPartials() throws IOException {
+        for (String name : fileNames()) {
+            Matcher parts = names.matcher(name.replaceFirst(Pattern.quote(PARTIAL) + "$", ""));
+            if (name.endsWith(PARTIAL) && parts.matches() && parts.group(2).equals(node)) {
+                Files.deleteIfExists(path.resolve(name));
+            }
+        }
+    }
+
+    @Override
+    public InputStream open(CatalogEntry archive) throws IOException {
+        return Files.newInputStream(Path.of(archive.path()));
+    }
+
+    @Override
+    public void delete(CatalogEntry archive) throws IOException {
+        Files.deleteIfExists(Path.of(archive.path()));
+    }
+}

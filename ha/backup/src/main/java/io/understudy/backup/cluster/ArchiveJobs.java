@@ -1,0 +1,287 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.api.CopyRequest;
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.run.Job;
+import io.understudy.backup.run.JobKey;
+import io.understudy.backup.run.JobLocks;
+import io.understudy.backup.run.JobPlatform;
+import io.understudy.backup.run.Run;
+import io.understudy.backup.run.RunRepository;
+import io.understudy.core.instance.InstanceName;
+import io.understudy.core.view.ClusterBackupView.BackupArchive;
+import io.understudy.core.view.ClusterBackupView.BackupRun;
+import io.understudy.core.view.ClusterBackupView.BackupRunKind;
+import io.understudy.core.view.ClusterBackupView.BackupRunState;
+import io.understudy.node.access.NodeAccess;
+import io.understudy.node.face.ErrorCode;
+import io.understudy.node.face.RefusedException;
+import io.understudy.text.Failure;
+import io.understudy.text.Phrase;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Starts the cluster backup jobs of this node under the cluster's lock, and records how they end.
+ */
+public final class ArchiveJobs {
+    private static final System.Logger LOG = System.getLogger(ArchiveJobs.class.getName());
+    private static final String LOCK = "cluster-backup";
+    private static final String CREATE = "create";
+    private static final Duration STALL_LIMIT = Duration.ofMinutes(15);
+
+    /** These runs have a repository of their own, so this cannot be mistaken for an instance. */
+    private static final InstanceName CLUSTER = InstanceName.of("cluster");
+
+    /** A method of {@link ArchiveTask}. */
+    public interface Step {
+        void run(ArchiveTask task) throws IOException, RefusedException;
+    }
+
+    private record Active(ArchiveTask task, JobLocks.Entry lock) {}
+
+    private final ArchiveTask.Context context;
+    private final NodeAccess node;
+    private final JobPlatform jobs;
+    private final RunRepository runs;
+    private final Map<String, Active> active = new ConcurrentHashMap<>();
+
+    /** Reports the backup that was running when this node last ended. */
+    ArchiveJobs(ArchiveTask.Context context, JobPlatform jobs) {
+        this.context = context;
+        this.node = context.node();
+        this.jobs = jobs;
+        runs = new RunRepository(node.data().resolve("cluster-backup-runs"), node.nanos());
+        for (Run run : runs.all().stream().filter(one -> !one.ended()).toList()) {
+            report(run, Optional.of(interrupted()));
+            try {
+                new ArchiveDirectory(node, context.plans().plan().local()).discardPartials();
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.WARNING, "cannot clean up after backup " + run.id(), e);
+            }
+        }
+    }
+
+    private static Failure interrupted() {
+        return new Failure(
+                Phrase.of("heard.backup-interrupted"), Phrase.of("backup.fix-and-repeat"));
+    }
+
+    RunSummary create(Passphrase passphrase, BackupPlan plan, String by) throws RefusedException {
+        ArchiveDirectory target = new ArchiveDirectory(node, plan);
+        String name = target.nameFor(node.wall().instant(), by.equals(Run.SCHEDULE));
+        return start(
+                Job.CLUSTER_BACKUP,
+                newRun(CopyRequest.Kind.BACKUP, Optional.of(name), by),
+                passphrase,
+                target);
+    }
+
+    RunSummary verify(BackupArchive archive, Passphrase passphrase, String by)
+            throws RefusedException {
+        return start(
+                Job.CLUSTER_BACKUP_VERIFY,
+                newRun(CopyRequest.Kind.DRILL, Optional.of(archive.name()), by),
+                passphrase,
+                new ArchiveDirectory(node, context.plans().plan()));
+    }
+
+    /** Records a scheduled backup that cannot even start. */
+    void failScheduled(Failure why) {
+        report(newRun(CopyRequest.Kind.BACKUP, Optional.empty(), Run.SCHEDULE), Optional.of(why));
+    }
+
+    private Run newRun(CopyRequest.Kind kind, Optional<String> archive, String by) {
+        List<String> parts = List.of(CLUSTER.value());
+        return new Run(
+                UUID.randomUUID().toString(),
+                new CopyRequest(kind, CLUSTER, parts, archive, false, by),
+                parts,
+                node.node().name(),
+                node.wall().instant(),
+                node.nanos());
+    }
+
+    private RunSummary start(Job job, Run run, Passphrase passphrase, ArchiveDirectory directory)
+            throws RefusedException {
+        ArchiveTask task = new ArchiveTask(context, run, passphrase, directory);
+        JobLocks.Entry lock =
+                jobs.locks()
+                        .tryLock(LOCK, job == Job.CLUSTER_BACKUP ? CREATE : "verify", task.part())
+                        .orElseThrow(
+                                () ->
+                                        new RefusedException(
+                                                ErrorCode.OPERATION_UNDER_WAY,
+                                                Phrase.of("backup.running"),
+                                                Phrase.of("backup.wait")));
+        active.put(run.id(), new Active(task, lock));
+        try {
+            runs.keep(run);
+            jobs.launcher().launch(job, run.key(task.part()), false);
+        } catch (IOException | RuntimeException e) {
+            end(run.id(), Optional.of(BackupException.of(e).failure()));
+        }
+        return RunSummary.of(run);
+    }
+
+    Optional<RunSummary> find(String id) {
+        return runs.run(id).map(RunSummary::of);
+    }
+
+    /** Completes when a run has ended and its lock is free. */
+    Optional<CompletionStage<RunSummary>> completion(String id) {
+        return Optional.ofNullable(active.get(id))
+                .<CompletionStage<RunSummary>>map(one -> one.task().completion())
+                .or(() -> find(id).map(CompletableFuture::completedFuture));
+    }
+
+    /** Returns when this node last began a scheduled backup. */
+    Optional<Instant> lastScheduled() {
+        return runs.of(CLUSTER).stream()
+                .filter(run -> run.request().by().equals(Run.SCHEDULE))
+                .map(Run::begun)
+                .filter(begun -> !begun.isAfter(node.wall().instant()))
+                .findFirst();
+    }
+
+    /** Returns the backup that is being written on any node. */
+    Optional<BackupRun> running(Locale locale) {
+        return active.values().stream()
+                .map(one -> RunSummary.of(one.task().run()))
+                .filter(run -> run.ended() == null && run.kind() == BackupRunKind.CREATE)
+                .map(run -> run.view(locale))
+                .findFirst()
+                .or(() -> jobs.locks().holder(LOCK, CREATE).map(ArchiveJobs::view));
+    }
+
+    private static BackupRun view(JobLocks.Holder job) {
+        return new BackupRun(
+                null,
+                BackupRunKind.CREATE,
+                BackupRunState.RUNNING,
+                job.node(),
+                null,
+                false,
+                null,
+                job.since(),
+                null,
+                job.done(),
+                null,
+                null,
+                List.of());
+    }
+
+    /** Runs a step on the calling thread. A failure ends the run. */
+    public void execute(JobKey key, Step step) throws BackupException {
+        Active one = active.get(key.run());
+        if (one == null) {
+            throw new BackupException(interrupted().cause(), interrupted().next());
+        }
+        one.task().workOn(Thread.currentThread());
+        try {
+            step.run(one.task());
+        } catch (IOException | RefusedException | RuntimeException e) {
+            BackupException failure = BackupException.of(e);
+            try {
+                one.task().discard();
+            } catch (IOException stays) {
+                failure.addSuppressed(stays);
+            }
+            end(key.run(), Optional.of(failure.failure()));
+            throw failure;
+        } finally {
+            one.task().workOn(null);
+        }
+    }
+
+    /** Ends a run whose job has completed. */
+    public void complete(JobKey key) {
+        end(key.run(), Optional.empty());
+    }
+
+    /** Fails a run whose job was stopped, or has ended early. */
+    public void abort(JobKey key) {
+        abort(key.run(), interrupted());
+    }
+
+    /** Fails the runs that make no progress, such as on a share that hangs. */
+    void abortStalled() {
+        active.forEach(
+                (id, one) -> {
+                    if (one.task().idleTime().compareTo(STALL_LIMIT) > 0) {
+                        abort(
+                                id,
+                                new Failure(
+                                        Phrase.of("heard.backup-stalled", STALL_LIMIT.toMinutes()),
+                                        Phrase.of("backup.fix-and-repeat")));
+                    }
+                });
+        runs.all().stream()
+                .filter(Run::ended)
+                .forEach(
+                        run ->
+                                run.parts()
+                                        .forEach(
+                                                part ->
+                                                        jobs.abandon(
+                                                                run, part, node.wall().instant())));
+    }
+
+    /** Interrupts the running steps, because the node stops. */
+    void interruptAll() {
+        active.values().forEach(one -> one.task().interrupt());
+    }
+
+    private void abort(String id, Failure why) {
+        end(id, Optional.of(why)).ifPresent(ArchiveTask::interrupt);
+    }
+
+    /** Only the first call counts. The result is reported before the lock is free. */
+    private Optional<ArchiveTask> end(String id, Optional<Failure> failure) {
+        Active one = active.get(id);
+        if (one == null || !one.task().claimEnd()) {
+            return Optional.empty();
+        }
+        JobLocks.Entry lock = one.lock();
+        try (lock) {
+            report(one.task().run(), failure);
+        } finally {
+            active.remove(id);
+            one.task().completion().complete(RunSummary.of(one.task().run()));
+        }
+        return Optional.of(one.task());
+    }
+
+    private void report(Run run, Optional<Failure> failure) {
+        run.parts().forEach(part -> failure.ifPresentOrElse(part::failed, part::done));
+        run.end(node.wall().instant());
+        RunSummary result = RunSummary.of(run);
+        if (result.kind() == BackupRunKind.CREATE) {
+            context.plans().record(result);
+            if (failure.isEmpty()) {
+                node.tell(
+                        Optional.empty(),
+                        "INFO",
+                        "CLUSTER_BACKUP_DONE",
+                        Map.of("node", result.node(), "archive", result.archive()));
+            } else {
+                node.tell(
+                        Optional.empty(),
+                        "WARNING",
+                        "CLUSTER_BACKUP_FAILED",
+                        Map.of("node", result.node(), "why", result.error().toString()));
+            }
+        }
+        runs.note(run);
+    }
+}

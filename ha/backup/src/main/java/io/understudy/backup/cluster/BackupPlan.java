@@ -1,0 +1,216 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.core.config.parse.Lookalikes;
+import io.understudy.core.config.parse.Problem;
+import io.understudy.core.copy.Due;
+import io.understudy.core.time.Schedule;
+import io.understudy.core.view.ClusterBackupView;
+import io.understudy.core.view.ClusterBackupView.BackupRun;
+import io.understudy.core.view.ClusterBackupView.BackupSchedule;
+import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.text.Phrase;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The replicated schedule and the latest results, with the rules that follow from them.
+ *
+ * @param passphrase encrypted; empty if there is none
+ * @param settledUntil scheduled times up to this one are done, or were before the schedule was set
+ * @param lastSuccess null if there is none, like {@code lastFailure}
+ * @param setup null if the directory is the default, or was set by an earlier release
+ * @param generation null if the cluster was never restored
+ */
+record BackupPlan(
+        String schedule,
+        String directory,
+        int keep,
+        String passphrase,
+        Instant settledUntil,
+        RunSummary lastSuccess,
+        RunSummary lastFailure,
+        Setup setup,
+        Generation generation) {
+
+    /**
+     * One choice of the directory by an operator.
+     *
+     * @param id random
+     * @param mounted whether the directory was on a file system of its own
+     */
+    record Setup(String id, boolean mounted) {}
+
+    static final BackupPlan INITIAL =
+            new BackupPlan("off", "cluster-backups", 7, "", Instant.EPOCH, null, null, null, null);
+
+    private static final int MAX_KEEP = 1000;
+    private static final Duration OLD_WITHOUT_SCHEDULE = Duration.ofDays(7);
+
+    /** Records an ended backup. Recording it again, or an older one, changes nothing. */
+    BackupPlan with(RunSummary run) {
+        boolean succeeded = run.error() == null;
+        return new BackupPlan(
+                schedule,
+                directory,
+                keep,
+                passphrase,
+                run.scheduled() && run.started().isAfter(settledUntil)
+                        ? run.started()
+                        : settledUntil,
+                succeeded && isNewer(run, lastSuccess) ? run : lastSuccess,
+                !succeeded && isNewer(run, lastFailure) ? run : lastFailure,
+                setup,
+                generation);
+    }
+
+    /** Right after a restore, the stored generation is still that of the former cluster. */
+    BackupPlan restoredAs(Optional<Generation> onDisk) {
+        return onDisk.filter(
+                        own -> generation == null || !generation.archive().equals(own.archive()))
+                .map(this::with)
+                .orElse(this);
+    }
+
+    private BackupPlan with(Generation own) {
+        return new BackupPlan(
+                schedule,
+                directory,
+                keep,
+                passphrase,
+                settledUntil,
+                lastSuccess,
+                lastFailure,
+                setup,
+                own);
+    }
+
+    String generationId() {
+        return generation == null ? "" : generation.id();
+    }
+
+    /** Returns this plan with the default directory. */
+    BackupPlan local() {
+        return directory.equals(INITIAL.directory) ? this : INITIAL.with(generation);
+    }
+
+    private static boolean isNewer(RunSummary run, RunSummary other) {
+        return run != null && (other == null || run.started().isAfter(other.started()));
+    }
+
+    /**
+     * Applies a change whose passphrase is already encrypted.
+     *
+     * @param chosen counts if the change names a directory
+     */
+    BackupPlan with(BackupScheduleChange change, Setup chosen, Instant now) {
+        String times = Objects.requireNonNullElse(change.schedule(), schedule);
+        String normal = Lookalikes.plain(times).strip();
+        return new BackupPlan(
+                normal,
+                Objects.requireNonNullElse(change.directory(), directory).strip(),
+                Objects.requireNonNullElse(change.keep(), keep),
+                Objects.requireNonNullElse(change.passphrase(), passphrase),
+                normal.equals(schedule) && !settledUntil.isAfter(now) ? settledUntil : now,
+                lastSuccess,
+                lastFailure,
+                change.directory() == null ? setup : chosen,
+                generation);
+    }
+
+    List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        Schedule.fault(schedule)
+                .ifPresent(
+                        fault ->
+                                problems.add(
+                                        new Problem("schedule", fault.problem(), fault.mend())));
+        if (problems.isEmpty() && !times().isOff() && passphrase.isEmpty()) {
+            problems.add(noPassphrase());
+        }
+        if (keep < 1 || keep > MAX_KEEP) {
+            problems.add(
+                    new Problem(
+                            "keep",
+                            Phrase.of("backup.out-of-range"),
+                            Phrase.of("write-number", 1, MAX_KEEP)));
+        }
+        if (!directory.matches("\\P{Cntrl}{1,1024}")) {
+            problems.add(
+                    new Problem(
+                            "directory", Phrase.of("missing"), Phrase.of("backup.name-directory")));
+        }
+        return problems;
+    }
+
+    static Problem noPassphrase() {
+        return new Problem("passphrase", Phrase.of("missing"), Phrase.of("backup.give-passphrase"));
+    }
+
+    private Schedule times() {
+        return Schedule.of(schedule);
+    }
+
+    /**
+     * A time that was missed, for instance while both nodes were off, is due once.
+     *
+     * @param since counts instead of the recorded time if a wrong clock has put that far ahead
+     */
+    boolean isDue(ZonedDateTime now, Instant since) {
+        return Due.of(times(), Optional.of(settledUntil), since.plusNanos(1), true, now).now();
+    }
+
+    BackupSchedule scheduleView(ZonedDateTime now) {
+        return new BackupSchedule(
+                schedule,
+                directory,
+                keep,
+                !passphrase.isEmpty(),
+                times().next(now).map(time -> RunSummary.seconds(time.toInstant())).orElse(null));
+    }
+
+    BackupState state(Instant now) {
+        if (isNewer(lastFailure, lastSuccess)) {
+            return BackupState.FAILED;
+        }
+        if (lastSuccess == null) {
+            return BackupState.NONE;
+        }
+        Duration limit =
+                times().longestPause()
+                        .map(pause -> pause.multipliedBy(2))
+                        .orElse(OLD_WITHOUT_SCHEDULE);
+        return now.isAfter(lastSuccess.ended().plus(limit)) ? BackupState.OLD : BackupState.OK;
+    }
+
+    ClusterBackupView view(ZonedDateTime now, BackupRun running, Locale locale) {
+        BackupState state = state(now.toInstant());
+        Phrase message =
+                switch (state) {
+                    case NONE -> Phrase.of("backup.state-none");
+                    case OK -> Phrase.of("backup.state-ok", time(lastSuccess, now));
+                    case OLD -> Phrase.of("backup.state-old", time(lastSuccess, now));
+                    case FAILED -> Phrase.of("backup.state-failed", lastFailure.error());
+                };
+        return new ClusterBackupView(
+                state,
+                message.in(locale),
+                lastSuccess == null ? null : lastSuccess.view(locale),
+                lastFailure == null ? null : lastFailure.view(locale),
+                running,
+                !times().isOff(),
+                scheduleView(now).nextRun());
+    }
+
+    private static String time(RunSummary run, ZonedDateTime now) {
+        return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm xxx", Locale.ROOT)
+                .format(run.started().atZone(now.getZone()));
+    }
+}

@@ -1,0 +1,136 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.backup.archive.Passphrase;
+import io.understudy.cluster.configuration.Document;
+import io.understudy.cluster.configuration.ReplicatedConfiguration;
+import io.understudy.cluster.peer.ClusterCipher;
+import io.understudy.cluster.peer.PeerJson;
+import io.understudy.node.access.NodeAccess;
+import io.understudy.node.face.ErrorCode;
+import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Keeps the plan in a replicated document. A result waits here until a majority has stored it. */
+final class BackupPlanRepository {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final Optional<Generation> restored;
+    private final ReplicatedConfiguration document;
+    private final ClusterCipher cipher;
+
+    /** At most one for each combination of success and schedule. */
+    private final Map<List<Boolean>, RunSummary> unsaved = new ConcurrentHashMap<>();
+
+    BackupPlanRepository(NodeAccess node) {
+        restored = Generation.ofDisk(node);
+        document = node.backupState();
+        cipher =
+                new ClusterCipher(
+                        HexFormat.of().parseHex(node.derive("cluster-backup/passphrase")),
+                        new SecureRandom());
+    }
+
+    BackupPlan plan() {
+        return withUnsaved(text(document));
+    }
+
+    /** Returns the plan as a majority has stored it. */
+    static BackupPlan stored(NodeAccess node) {
+        return parse(text(node.backupState()));
+    }
+
+    private static String text(ReplicatedConfiguration document) {
+        return document.current().map(Document::text).orElse("");
+    }
+
+    private BackupPlan withUnsaved(String text) {
+        BackupPlan plan = parse(text).restoredAs(restored);
+        for (RunSummary run : unsaved.values()) {
+            plan = plan.with(run);
+        }
+        return plan;
+    }
+
+    /** Returns the schedule's passphrase; empty if there is none, or the secret has changed. */
+    Optional<Passphrase> passphrase() {
+        return cipher.decrypt(plan().passphrase())
+                .filter(text -> !text.isEmpty())
+                .map(Passphrase::of);
+    }
+
+    String encrypt(Passphrase passphrase) {
+        return cipher.encrypt(passphrase.reveal());
+    }
+
+    /** Records an ended backup. Does not block. */
+    void record(RunSummary run) {
+        unsaved.put(List.of(run.error() == null, run.scheduled()), run);
+        flush();
+    }
+
+    /** Proposes the results and the generation that a majority lacks. Does not block. */
+    void flush() {
+        BackupPlan known = parse(text(document));
+        if (!unsaved.isEmpty() || !known.restoredAs(restored).equals(known)) {
+            document.change("understudy", text -> format(withUnsaved(text)))
+                    .thenApply(BackupPlanRepository::parse)
+                    .thenAccept(
+                            stored ->
+                                    unsaved.values().removeIf(r -> stored.with(r).equals(stored)));
+        }
+    }
+
+    void change(BackupScheduleChange change, BackupPlan.Setup setup, Instant now, String by)
+            throws RefusedException {
+        try {
+            BackupPlan stored =
+                    parse(
+                            document.change(
+                                            by,
+                                            text -> format(parse(text).with(change, setup, now)))
+                                    .toCompletableFuture()
+                                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+            if (stored.with(change, setup, now).equals(stored)) {
+                return;
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            System.getLogger(BackupPlanRepository.class.getName())
+                    .log(System.Logger.Level.DEBUG, "the backup schedule was not confirmed", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new RefusedException(
+                ErrorCode.OUTCOME_UNKNOWN,
+                Phrase.of("no-majority-confirmed-in-time", TIMEOUT.toSeconds()));
+    }
+
+    private static BackupPlan parse(String text) {
+        try {
+            return text.isEmpty()
+                    ? BackupPlan.INITIAL
+                    : PeerJson.read(text.getBytes(StandardCharsets.UTF_8), BackupPlan.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The backup schedule cannot be read", e);
+        }
+    }
+
+    private static String format(BackupPlan plan) {
+        return new String(PeerJson.write(plan), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,71 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.api.CopyRequest;
+import io.understudy.backup.run.Run;
+import io.understudy.core.view.ClusterBackupView.BackupRun;
+import io.understudy.core.view.ClusterBackupView.BackupRunKind;
+import io.understudy.core.view.ClusterBackupView.BackupRunState;
+import io.understudy.core.view.CopyRunView;
+import io.understudy.text.Phrase;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+
+/** What the replicated plan keeps of a {@link Run}, for the other nodes. Absent values are null. */
+record RunSummary(
+        String id,
+        BackupRunKind kind,
+        String node,
+        String by,
+        boolean scheduled,
+        String archive,
+        Instant started,
+        Instant ended,
+        long bytes,
+        Phrase error,
+        Phrase next,
+        List<Phrase> warnings) {
+
+    static RunSummary of(Run run) {
+        CopyRunView.Part part = run.view().parts().get(0);
+        boolean scheduled = run.request().by().equals(Run.SCHEDULE);
+        return new RunSummary(
+                run.id(),
+                run.request().kind() == CopyRequest.Kind.BACKUP
+                        ? BackupRunKind.CREATE
+                        : BackupRunKind.VERIFY,
+                part.node(),
+                scheduled ? "schedule" : run.request().by(),
+                scheduled,
+                part.set(),
+                run.begun(),
+                run.endedAt().orElse(null),
+                part.bytes(),
+                part.problem(),
+                part.next(),
+                run.warnings());
+    }
+
+    BackupRun view(Locale locale) {
+        BackupRunState end = error == null ? BackupRunState.DONE : BackupRunState.FAILED;
+        return new BackupRun(
+                id,
+                kind,
+                ended == null ? BackupRunState.RUNNING : end,
+                node,
+                by,
+                scheduled,
+                archive,
+                seconds(started),
+                ended == null ? null : seconds(ended),
+                bytes,
+                error == null ? null : error.in(locale),
+                next == null ? null : next.in(locale),
+                warnings.stream().map(warning -> warning.in(locale)).toList());
+    }
+
+    static String seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,2 @@
+/** Scheduled backups of single databases: dump, transfer, restore and verification. */
+package io.understudy.backup.cold;

@@ -1,0 +1,2 @@
+/** The entry point of backups for the application. */
+package io.understudy.backup;

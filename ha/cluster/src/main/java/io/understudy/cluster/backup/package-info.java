@@ -1,2 +1,0 @@
-/** The encrypted archive of a whole cluster: its format, and rebuilding a node from it. */
-package io.understudy.cluster.backup;

@@ -1,2 +1,0 @@
-/** Takes over a site's own database server in place, checks it beforehand, and releases it. */
-package io.understudy.node.database.adoption;

@@ -1,2 +1,0 @@
-/** A site's own MariaDB, replicated semi-synchronously with GTIDs. */
-package io.understudy.node.database.mariadb;

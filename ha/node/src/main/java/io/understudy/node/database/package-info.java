@@ -1,2 +1,0 @@
-/** The port to a database engine: one copy of one database of an instance, on this node. */
-package io.understudy.node.database;

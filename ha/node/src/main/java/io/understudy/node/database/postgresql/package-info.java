@@ -1,2 +1,0 @@
-/** PostgreSQL with streaming replication, from the packaged binaries or the host's own. */
-package io.understudy.node.database.postgresql;

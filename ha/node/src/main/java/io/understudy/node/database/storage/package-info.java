@@ -1,2 +1,0 @@
-/** The directories of a database on this node, whatever its engine. */
-package io.understudy.node.database.storage;

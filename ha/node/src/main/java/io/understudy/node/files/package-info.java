@@ -1,5 +1,0 @@
-/**
- * Replicated directories. The active node compares a directory with an index in numbered rounds and
- * sends the differences to the standby; see docs/decisions/0051-replicated-directories.md.
- */
-package io.understudy.node.files;

@@ -1,0 +1,268 @@
+package io.understudy.storage.directory;
+
+import io.understudy.cluster.peer.PeerChannel;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** The connection between the two nodes for one directory, used by one thread on each side. */
+final class FileConnection implements Closeable {
+
+    /** How long either side may neither send nor receive. */
+    private static final Duration STALL_LIMIT = Duration.ofSeconds(30);
+
+    private static final long KEEP_ALIVE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    /** The messages, sent as their ordinals: add new ones at the end. */
+    enum Message {
+        /** Says that the sender is still working. */
+        KEEP_ALIVE,
+        /** From the standby, with the reason. It ends the connection. */
+        ERROR,
+        /** From the standby: it accepts the connection, or has stored the round. */
+        OK,
+        /** Begins a round that compares with the previous one. */
+        ROUND,
+        /** Begins a round that compares with the standby's entries, which it sends until END. */
+        FULL_ROUND,
+        /** With an entry: a line of the standby's listing, or a directory or link to create. */
+        ENTRY,
+        /** With an entry, the content in chunks, and the checksum; an empty one discards it. */
+        FILE,
+        /** With an entry whose content the standby has already. */
+        ATTRIBUTES,
+        /** With a path. */
+        DELETE,
+        /** With a path that could not be read; the standby keeps what it has. */
+        SKIP,
+        /** Ends a listing or a round. */
+        END,
+        /**
+         * Like FULL_ROUND, with the exclusions. It makes this connection {@linkplain #isExtended
+         * extended}.
+         */
+        EXTENDED_ROUND,
+        /**
+         * With an entry, the size and checksum of what the standby has, and the rest as in FILE.
+         * Unless that is discarded, the checksum of the whole file follows.
+         */
+        APPEND
+    }
+
+    private static final Message[] MESSAGES = Message.values();
+
+    private final DataInputStream in;
+    private final DataOutputStream out;
+    private final Runnable closer;
+    private final LongSupplier nanos;
+    private long lastKeepAlive;
+    private volatile long lastProgress;
+    private volatile boolean closed;
+    private boolean extended;
+
+    /**
+     * @param closer ends the connection, and any read or write that blocks on it
+     */
+    FileConnection(InputStream in, OutputStream out, Runnable closer, LongSupplier nanos) {
+        this.in = new DataInputStream(new BufferedInputStream(in, BUFFER_BYTES));
+        this.out = new DataOutputStream(new BufferedOutputStream(out, BUFFER_BYTES));
+        this.closer = closer;
+        this.nanos = nanos;
+        this.lastProgress = nanos.getAsLong();
+        this.lastKeepAlive = lastProgress;
+    }
+
+    static FileConnection of(PeerChannel channel, LongSupplier nanos) throws IOException {
+        channel.limitSilence(STALL_LIMIT);
+        return new FileConnection(channel.in(), channel.out(), channel::close, nanos);
+    }
+
+    DataInputStream in() {
+        return in;
+    }
+
+    DataOutputStream out() {
+        return out;
+    }
+
+    /**
+     * Returns whether both sides use the additions to the protocol of release f481223b: the values
+     * of extended attributes follow each entry of a round, and the standby ends a round with the
+     * path of an entry whose attributes it could not store.
+     */
+    boolean isExtended() {
+        return extended;
+    }
+
+    /** Accepts the handshake. The keep-alive offers the additions; an older sender skips it. */
+    void accept() throws IOException {
+        write(Message.KEEP_ALIVE);
+        send(Message.OK);
+    }
+
+    /** Waits for {@link #accept}. */
+    void awaitAccepted() throws IOException {
+        in.mark(1);
+        extended = in.readUnsignedByte() == Message.KEEP_ALIVE.ordinal();
+        in.reset();
+        expect(Message.OK);
+    }
+
+    void beginRound(boolean full, Exclusions exclusions) throws IOException {
+        if (full && extended) {
+            write(Message.EXTENDED_ROUND);
+            exclusions.write(out);
+        } else {
+            write(full ? Message.FULL_ROUND : Message.ROUND);
+        }
+        out.flush();
+    }
+
+    /** Waits for {@link #beginRound}, and returns the exclusions if the round is a full one. */
+    Optional<Exclusions> awaitRound() throws IOException {
+        Message message = read();
+        if (message == Message.EXTENDED_ROUND) {
+            extended = true;
+            return Optional.of(Exclusions.read(in));
+        }
+        return message == Message.FULL_ROUND ? Optional.of(Exclusions.NONE) : Optional.empty();
+    }
+
+    /**
+     * Confirms that a round is on disk.
+     *
+     * @param lacking the path of an entry that lacks an attribute
+     */
+    void confirmRound(Optional<String> lacking) throws IOException {
+        write(Message.OK);
+        if (extended) {
+            out.writeBoolean(lacking.isPresent());
+            out.writeUTF(lacking.orElse(""));
+        }
+        out.flush();
+    }
+
+    /** Waits for {@link #confirmRound}, and returns its argument. */
+    Optional<String> awaitConfirmation() throws IOException {
+        expect(Message.OK);
+        if (!extended) {
+            return Optional.empty();
+        }
+        boolean lacking = in.readBoolean();
+        return Optional.of(in.readUTF()).filter(path -> lacking);
+    }
+
+    /** Returns an entry as the standby gets it: an older one gets a mode that needs no ACL. */
+    FileEntry asSent(FileEntry entry) {
+        FileEntry.Attributes own = entry.attributes();
+        return extended
+                ? entry
+                : entry.withAttributes(
+                        own.withAccess(
+                                own.extended().modeWithoutAny(own.mode()),
+                                ExtendedAttributes.NONE));
+    }
+
+    /** Buffers a line of the standby's listing. */
+    void writeListed(FileEntry entry) throws IOException {
+        write(Message.ENTRY);
+        (extended ? entry : entry.withExtended(ExtendedAttributes.NONE)).write(out);
+    }
+
+    /** Reads the entry that follows a message of a round. */
+    FileEntry readEntry() throws IOException {
+        return FileEntry.read(in)
+                .withExtended(extended ? ExtendedAttributes.read(in) : ExtendedAttributes.UNKNOWN);
+    }
+
+    /** Buffers a message; its arguments follow through {@link #out}. */
+    void write(Message message) throws IOException {
+        out.writeByte(message.ordinal());
+    }
+
+    void write(Message message, FileEntry entry) throws IOException {
+        write(message);
+        asSent(entry).write(out);
+        if (extended) {
+            entry.attributes().extended().write(out);
+        }
+    }
+
+    void write(Message message, String text) throws IOException {
+        write(message);
+        out.writeUTF(text);
+    }
+
+    /** Sends a message at once. */
+    void send(Message message) throws IOException {
+        write(message);
+        out.flush();
+    }
+
+    /** Returns the next message that is not a keep-alive. */
+    Message read() throws IOException {
+        while (true) {
+            int code = in.readUnsignedByte();
+            progress();
+            if (code >= MESSAGES.length) {
+                throw new IOException("unknown message " + code);
+            }
+            if (MESSAGES[code] == Message.ERROR) {
+                throw new IOException(in.readUTF());
+            }
+            if (MESSAGES[code] != Message.KEEP_ALIVE) {
+                return MESSAGES[code];
+            }
+        }
+    }
+
+    private void expect(Message wanted) throws IOException {
+        Message message = read();
+        if (message != wanted) {
+            throw new IOException("got " + message + " instead of " + wanted);
+        }
+    }
+
+    /** To be called often during long work, between messages. */
+    void keepAlive() throws IOException {
+        progress();
+        if (lastProgress - lastKeepAlive > KEEP_ALIVE_NANOS) {
+            lastKeepAlive = lastProgress;
+            send(Message.KEEP_ALIVE);
+        }
+    }
+
+    /** Records that work goes on, and ends that work if the connection was closed. */
+    void progress() throws IOException {
+        if (closed) {
+            throw new IOException("the connection is closed");
+        }
+        lastProgress = nanos.getAsLong();
+    }
+
+    /** Ends a write that the other side does not read; sockets have no timeout for that. */
+    void closeIfStalled() {
+        if (!closed && nanos.getAsLong() - lastProgress > STALL_LIMIT.toNanos()) {
+            close();
+        }
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        closer.run();
+    }
+}

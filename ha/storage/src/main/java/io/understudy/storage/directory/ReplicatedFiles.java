@@ -1,0 +1,156 @@
+package io.understudy.storage.directory;
+
+import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.files.DirectoryFacts;
+import io.understudy.core.lease.Epoch;
+import io.understudy.storage.directory.FileConnection.Message;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The replicated directories of one instance on this node. Thread-safe. */
+public final class ReplicatedFiles {
+
+    private static final System.Logger LOG = System.getLogger(ReplicatedFiles.class.getName());
+
+    private final FileContext context;
+    private volatile List<ReplicatedDirectory> directories = List.of();
+
+    /** The present role, which a directory that is added takes too. */
+    private Consumer<ReplicatedDirectory> role = ReplicatedDirectory::stop;
+
+    ReplicatedFiles(FileContext context) {
+        this.context = context;
+    }
+
+    /** Adds and removes directories. The files of a removed one stay on both nodes. */
+    public synchronized void configure(List<DirectoryConfiguration> wanted) {
+        List<ReplicatedDirectory> next = new ArrayList<>();
+        for (DirectoryConfiguration configuration : wanted) {
+            ReplicatedDirectory directory =
+                    find(configuration.path())
+                            .orElseGet(() -> new ReplicatedDirectory(context, configuration));
+            directory.configure(configuration);
+            role.accept(directory);
+            next.add(directory);
+        }
+        List<ReplicatedDirectory> before = directories;
+        directories = List.copyOf(next);
+        before.stream().filter(one -> !next.contains(one)).forEach(ReplicatedFiles::forget);
+    }
+
+    private static void forget(ReplicatedDirectory directory) {
+        directory.stop();
+        try {
+            directory.state().delete();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "an index cannot be deleted", e);
+        }
+    }
+
+    /** Marks the directories with which a new instance begins, in case this node dies first. */
+    public void expectCreation() {
+        try {
+            prepareTakeover(true);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the first start will report this", e);
+        }
+    }
+
+    /**
+     * Ends receiving, before this node takes over.
+     *
+     * @param first whether the instance never ran, so that a directory may be empty
+     * @throws IOException if a directory is not mounted, or is empty and was never replicated
+     */
+    public void prepareTakeover(boolean first) throws IOException {
+        for (ReplicatedDirectory directory : directories) {
+            Optional<FileReceiver> receiver = directory.stopReceiving();
+            if (receiver.isPresent()) {
+                receiver.get().awaitStopped();
+            }
+            if (first) {
+                directory.state().open();
+            }
+            directory.state().requireServable();
+        }
+    }
+
+    /** Sends rounds from now on; does not block. */
+    public void serve(Epoch epoch) {
+        assume(directory -> directory.send(epoch.value()));
+    }
+
+    /** Accepts the rounds of this epoch, and of no other; does not block. */
+    public void follow(Epoch epoch) {
+        assume(directory -> directory.receive(epoch.value()));
+    }
+
+    /** Neither sends nor receives from now on; does not block. */
+    public void stop() {
+        assume(ReplicatedDirectory::stop);
+    }
+
+    private synchronized void assume(Consumer<ReplicatedDirectory> next) {
+        role = next;
+        directories.forEach(next);
+    }
+
+    /** The instance has another standby now, or none. */
+    public void partnerChanged() {
+        directories.forEach(ReplicatedDirectory::restartSender);
+    }
+
+    /** Begins a round in each directory that this node sends; returns their numbers by path. */
+    public Map<String, Long> requestRounds() {
+        Map<String, Long> rounds = new LinkedHashMap<>();
+        for (ReplicatedDirectory directory : directories) {
+            directory.sender().ifPresent(one -> rounds.put(directory.path(), one.requestRound()));
+        }
+        return rounds;
+    }
+
+    /**
+     * Sends everything that was written so far, if this node is the active one.
+     *
+     * @return false if the standby lacks something after {@code limit}, or is not connected
+     */
+    public boolean flush(Duration limit) throws InterruptedException {
+        long deadline = context.nanos().getAsLong() + limit.toNanos();
+        boolean complete = true;
+        for (Map.Entry<String, Long> round : requestRounds().entrySet()) {
+            Optional<FileSender> sender = find(round.getKey()).flatMap(ReplicatedDirectory::sender);
+            complete &= sender.isPresent() && sender.get().awaitRound(round.getValue(), deadline);
+        }
+        return complete;
+    }
+
+    public List<DirectoryFacts> facts() {
+        return directories.stream().map(ReplicatedDirectory::facts).toList();
+    }
+
+    /** Serves a connection of the active node until it ends. */
+    void accept(Handshake handshake, FileConnection connection) throws IOException {
+        FileReceiver receiver;
+        try {
+            receiver =
+                    find(handshake.path())
+                            .orElseThrow(() -> new IOException("unknown directory"))
+                            .receiverFor(handshake);
+        } catch (IOException refusal) {
+            connection.write(Message.ERROR, refusal.getMessage());
+            connection.out().flush();
+            return;
+        }
+        receiver.serve(handshake, connection);
+    }
+
+    private Optional<ReplicatedDirectory> find(String path) {
+        return directories.stream().filter(one -> one.path().equals(path)).findFirst();
+    }
+}

@@ -1,0 +1,208 @@
+package io.understudy.storage.mariadb;
+
+import io.understudy.core.database.DatabaseFacts;
+import io.understudy.core.database.DatabaseRole;
+import io.understudy.core.database.ReplicationMode;
+import io.understudy.storage.replica.DatabaseEvents;
+import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.DegradedCondition;
+import io.understudy.text.Phrase;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.LongSupplier;
+
+/** Asks a running server for its state, within about a second. */
+final class MariaDbObservation {
+
+    private static final Duration ANSWER = Duration.ofMillis(700);
+
+    /** A server may leave questions unanswered for so long before it counts as failed. */
+    private static final Duration UNANSWERED = Duration.ofSeconds(6);
+
+    /** SHOW MASTER STATUS would block behind commits that wait for the standby. */
+    private static final String STATUS =
+            "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl_semi_sync_master%' OR variable_name LIKE 'Binlog_snapshot%'"
+                    + " OR variable_name = 'Threads_connected'";
+
+    private static final String VARIABLES =
+            "SELECT @@gtid_binlog_pos position, @@version version, @@max_connections max_connections,"
+                    + " @@read_only IN ('0', 'OFF') writable, "
+                    + SemiSync.IS_STRICT
+                    + " strict";
+
+    private final DatabasePlace place;
+    private final ReplicationChannel replica;
+    private final Connections own;
+    private final StandbyMonitor standby;
+    private final LongSupplier nanos;
+    private volatile Optional<String> version = Optional.empty();
+    private final DegradedCondition degraded;
+    private boolean synchronous;
+    private GtidPosition logged = GtidPosition.parse("");
+    private long answeredAt;
+    private long unacknowledged = -1;
+
+    MariaDbObservation(
+            ReplicationChannel replica,
+            StandbyMonitor standby,
+            DatabaseEvents events,
+            LongSupplier nanos) {
+        this.degraded = new DegradedCondition(events, nanos);
+        this.place = replica.place();
+        this.replica = replica;
+        this.own = replica.own();
+        this.standby = standby;
+        this.nanos = nanos;
+    }
+
+    Optional<String> version() {
+        return version;
+    }
+
+    /** The server has started, or changed its role or mode. */
+    synchronized void renewed(ReplicationMode mode) {
+        synchronous = mode == ReplicationMode.SYNCHRONOUS;
+        answeredAt = nanos.getAsLong();
+        unacknowledged = -1;
+    }
+
+    /** The server is about to become the primary, perhaps with other data than it had before. */
+    synchronized void forgetPosition() {
+        logged = GtidPosition.parse("");
+    }
+
+    /**
+     * After RESET MASTER the numbers are used again, and a standby would skip those transactions.
+     */
+    private void watchHistory(DatabaseRole role, GtidPosition position) throws SQLException {
+        if (role == DatabaseRole.PRIMARY && !position.covers(logged)) {
+            try {
+                Lineage.branch(replica.host());
+            } catch (IOException e) {
+                throw new SQLException(e.getMessage(), e);
+            }
+            for (String id :
+                    own.column(
+                            "SELECT id FROM information_schema.processlist WHERE user = '%s' AND command = 'Binlog Dump'"
+                                    .formatted(place.replicator()))) {
+                replica.kill(id);
+            }
+        }
+        logged = position;
+    }
+
+    synchronized DatabaseFacts ask(DatabaseRole role) {
+        try {
+            Map<String, String> variables = own.rows(ANSWER, VARIABLES).get(0);
+            version = Optional.of(variables.get("version").replaceFirst("-.*", ""));
+            watchHistory(role, GtidPosition.parse(variables.get("position")));
+            DatabaseFacts facts =
+                    role == DatabaseRole.PRIMARY ? primary(variables) : standby(variables);
+            answeredAt = nanos.getAsLong();
+            return facts;
+        } catch (SQLException e) {
+            if (Connections.isRefusal(e)) {
+                answeredAt = nanos.getAsLong();
+                Phrase why =
+                        Phrase.of(
+                                Connections.isAccessDenied(e)
+                                        ? "heard.database-denies"
+                                        : "heard.database-refuses",
+                                place,
+                                e.getMessage());
+                return DatabaseFacts.of(place.name(), role, degraded.observe(Optional.of(why)));
+            }
+            Duration silent = Duration.ofNanos(nanos.getAsLong() - answeredAt);
+            Phrase why =
+                    Phrase.of(
+                            "heard.database-silent",
+                            place,
+                            silent.toMillis(),
+                            e.getMessage(),
+                            replica.server().log());
+            return DatabaseFacts.of(
+                    place.name(),
+                    silent.compareTo(UNANSWERED) > 0 ? DatabaseRole.FAILED : role,
+                    Optional.of(why.toString()));
+        }
+    }
+
+    private DatabaseFacts primary(Map<String, String> variables) throws SQLException {
+        Map<String, String> status = own.variables(ANSWER, STATUS);
+        boolean waits =
+                variables.get("strict").equals("1")
+                        && status.get("Rpl_semi_sync_master_status").equals("ON");
+        long notWaited = Long.parseLong(status.get("Rpl_semi_sync_master_no_tx"));
+        if (!waits || unacknowledged < 0) {
+            unacknowledged = notWaited;
+        }
+        Optional<StandbyMonitor.Sample> attached =
+                // If somebody has turned the waiting off, the standby must leave the ledger and
+                // join again.
+                standby.attached(status).filter(sample -> waits || !synchronous);
+        Optional<String> refusal = degraded.observe(refusal(variables, status));
+        return new DatabaseFacts(
+                place.name(),
+                DatabaseRole.PRIMARY,
+                attached.isPresent(),
+                attached.filter(StandbyMonitor.Sample::isCaughtUp).isPresent(),
+                waits ? ReplicationMode.SYNCHRONOUS : ReplicationMode.ASYNCHRONOUS,
+                attached.stream().mapToLong(StandbyMonitor.Sample::lagBytes).findAny(),
+                OptionalInt.empty(),
+                Optional.empty(),
+                "GTID " + variables.get("position"),
+                Optional.empty(),
+                refusal.isEmpty() && notWaited > unacknowledged
+                        ? Optional.of(
+                                Phrase.of(
+                                                "heard.mariadb-not-waited",
+                                                place,
+                                                notWaited - unacknowledged)
+                                        .toString())
+                        : refusal);
+    }
+
+    /** Returns why a primary turns applications away, although it serves this node. */
+    private Optional<Phrase> refusal(Map<String, String> variables, Map<String, String> status) {
+        if (!variables.get("writable").equals("1")) {
+            return Optional.of(Phrase.of("heard.mariadb-read-only", place));
+        }
+        long limit = Long.parseLong(variables.get("max_connections"));
+        return Long.parseLong(status.get("Threads_connected")) >= limit
+                ? Optional.of(Phrase.of("heard.database-full", place, limit))
+                : Optional.empty();
+    }
+
+    private DatabaseFacts standby(Map<String, String> variables) throws SQLException {
+        Optional<ReplicaStatus> status = ReplicaStatus.of(own, ANSWER);
+        Optional<Phrase> problem = Optional.empty();
+        if (status.filter(ReplicaStatus::hasFailedToApply).isPresent()) {
+            problem =
+                    Optional.of(
+                            Phrase.of("heard.mariadb-not-applied", place, status.get().error()));
+        } else if (status.filter(now -> now.isReceiving() && now.isApplying()).isEmpty()) {
+            problem = Optional.of(Phrase.of("heard.not-receiving", place));
+        } else if (replica.hasOwnTransaction(ANSWER)) {
+            problem = Optional.of(Phrase.of("heard.mariadb-own-write", place));
+        }
+        return new DatabaseFacts(
+                place.name(),
+                DatabaseRole.STANDBY,
+                false,
+                false,
+                ReplicationMode.ASYNCHRONOUS,
+                status.stream().mapToLong(ReplicaStatus::bytesNotApplied).findAny(),
+                OptionalInt.empty(),
+                Optional.empty(),
+                "GTID " + variables.get("position"),
+                problem.map(Phrase::toString),
+                degraded.observe(
+                        variables.get("writable").equals("1")
+                                ? Optional.of(Phrase.of("heard.mariadb-writable", place))
+                                : Optional.empty()));
+    }
+}

@@ -1,0 +1,2 @@
+/** A site's own MariaDB, replicated semi-synchronously with GTIDs. */
+package io.understudy.storage.mariadb;

@@ -1,0 +1,83 @@
+package io.understudy.storage.postgresql;
+
+import io.understudy.os.process.CommandResult;
+import io.understudy.storage.data.CopyDirectory;
+import io.understudy.storage.data.Retention;
+import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.DatabasePlace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Makes an empty database: initdb, then roles and database in single-user mode, so that no server
+ * is ever reachable without its passwords.
+ */
+record NewDatabase(
+        DatabasePlace place,
+        CopyDirectory directory,
+        PostgresBinaries binaries,
+        PostgresServer server) {
+
+    /** A promotion writes a whole segment of the log anew, and clients wait; usual are 16 MB. */
+    private static final int SEGMENT_MB = 4;
+
+    void create(Duration limit) throws DatabaseException, IOException, InterruptedException {
+        Path fresh = directory.freshIncoming();
+        CommandResult made =
+                server.run(
+                        List.of(
+                                binaries.initdb().toString(),
+                                "-D",
+                                fresh.toString(),
+                                "-U",
+                                DatabasePlace.SUPERUSER,
+                                "-A",
+                                "reject",
+                                "-k",
+                                "--no-sync",
+                                "--wal-segsize=" + SEGMENT_MB,
+                                "-E",
+                                "UTF8",
+                                // Sorts alike on both hosts, whatever their C libraries are.
+                                "--locale-provider=builtin",
+                                "--builtin-locale=C.UTF-8",
+                                "--locale=C"),
+                        "",
+                        limit);
+        if (!made.succeeded()) {
+            throw new DatabaseException(
+                    "%s cannot be created: initdb %s"
+                            .formatted(
+                                    place,
+                                    made.timedOut()
+                                            ? "took too long"
+                                            : "said: " + SingleUser.errors(made)));
+        }
+        populate(fresh, limit);
+        server.syncToDisk(fresh);
+        directory.install(Retention.PERMANENT);
+    }
+
+    private void populate(Path fresh, Duration limit)
+            throws DatabaseException, IOException, InterruptedException {
+        try {
+            new SingleUser(binaries, server::run, true).run(fresh, "postgres", statements(), limit);
+        } catch (DatabaseException e) {
+            throw new DatabaseException(
+                    place + " cannot be created: its roles cannot be made: " + e.getMessage(), e);
+        }
+    }
+
+    private List<String> statements() {
+        String own = "\"" + place.name() + "\"";
+        return List.of(
+                RolePasswords.of(place, "ALTER", DatabasePlace.SUPERUSER, "superuser"),
+                RolePasswords.of(place, "CREATE", DatabasePlace.REPLICATOR, "replication")
+                        + " LOGIN REPLICATION",
+                "GRANT pg_monitor TO " + DatabasePlace.REPLICATOR,
+                RolePasswords.of(place, "CREATE", own, "application") + " LOGIN",
+                "CREATE DATABASE " + own + " OWNER " + own);
+    }
+}

@@ -1,0 +1,102 @@
+package io.understudy.storage.postgresql;
+
+import io.understudy.core.database.PostgresRelease;
+import io.understudy.storage.data.CopyDirectory;
+import io.understudy.storage.data.Retention;
+import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.Progress;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Base backups with the log that they need, and what becomes of them elsewhere.
+ *
+ * @param live the directory of the live copy, which is only read
+ * @param server of the live copy
+ * @param own sessions of the live copy
+ * @param primary whether that is a running primary
+ */
+record PostgresBaseBackups(
+        DatabasePlace place,
+        CopyDirectory live,
+        PostgresBinaries binaries,
+        PostgresServer server,
+        Sessions own,
+        BooleanSupplier primary)
+        implements BaseBackups {
+
+    private static final Duration CONNECT = Duration.ofSeconds(5);
+
+    /** For recovery and for reading everything once. */
+    private static final Duration READ = Duration.ofHours(12);
+
+    @Override
+    public String version() {
+        return Integer.toString(PostgresRelease.MAJOR);
+    }
+
+    @Override
+    public long bytes() throws IOException {
+        return live.exists() ? writer(OutputStream.nullOutputStream()).size() : 0;
+    }
+
+    @Override
+    public void copy(OutputStream out) throws DatabaseException, InterruptedException {
+        if (!primary.getAsBoolean()) {
+            throw new DatabaseException(
+                    place
+                            + " is not a running primary here and cannot be copied; use the"
+                            + " active node");
+        }
+        try (Connection connection = own.open(CONNECT)) {
+            writer(out).writeAlone(connection);
+        } catch (IOException | SQLException e) {
+            throw new DatabaseException(
+                    place + " could not be copied (" + e.getMessage() + "); begin again", e);
+        }
+    }
+
+    @Override
+    public List<String> uncopiedTables() throws DatabaseException {
+        try {
+            return UnloggedTables.find(own);
+        } catch (SQLException e) {
+            throw new DatabaseException(place + " does not answer (" + e.getMessage() + ")", e);
+        }
+    }
+
+    private SeedWriter writer(OutputStream out) {
+        return new SeedWriter(live.data(), () -> true, out);
+    }
+
+    @Override
+    public void unpack(InputStream copy, Path root) throws DatabaseException, InterruptedException {
+        CopyDirectory directory = new CopyDirectory(root, live.account());
+        try {
+            directory.prepare();
+            Path incoming = directory.freshIncoming();
+            new SeedReader(Optional.of(incoming), directory.account(), Progress.ignored(), () -> {})
+                    .read(copy);
+            new SingleUser(binaries, server::run, true)
+                    .run(incoming, place.name(), List.of(SingleUser.READ_ALL), READ);
+            server.syncToDisk(incoming);
+            directory.install(Retention.NONE);
+            new StartByHand(place, directory, new PostgresSettings(place, directory), binaries)
+                    .write();
+        } catch (IOException | DatabaseException e) {
+            throw new DatabaseException(
+                    "a copy of " + place + " cannot be used (" + e.getMessage() + "); take another",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.understudy.storage.replica;
+
+import io.understudy.core.database.DatabaseFacts;
+import io.understudy.core.database.ReplicationMode;
+import io.understudy.core.lease.Epoch;
+import io.understudy.core.view.SplitReport.SplitDatabase;
+import io.understudy.core.view.SplitsView.SplitCopy;
+import io.understudy.host.process.StopMode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One copy of one database of an instance, on this node. Methods block, each within its limit, and
+ * may be called by several threads; commands follow one another, {@link #observe} waits for none of
+ * them. Every command is idempotent: it may be repeated after any failure or crash. Every command
+ * carries the epoch of the tenure on whose behalf it acts; the copy records the latest on disk
+ * before it obeys and refuses an older one ({@link StaleEpochException}).
+ */
+public interface Replica extends AutoCloseable {
+
+    /**
+     * Takes note of the group file's settings for this database, which count from now on; does not
+     * block. What the running database can take over it soon does. Where only a new start helps, a
+     * standby is started anew; a primary is not.
+     *
+     * @param settings by the engine's own names
+     */
+    void configure(Map<String, String> settings);
+
+    /** Returns what is observed now; takes at most about a second and never fails. */
+    DatabaseFacts observe();
+
+    /** Returns where the engine reports what it notices or does by itself. */
+    DatabaseEvents events();
+
+    /** Returns the version of the server that answered last; empty: none has yet. */
+    Optional<String> version();
+
+    /**
+     * Makes this copy the primary. A running standby is promoted; a stopped copy is started. Cuts
+     * short a {@link #standby} in progress.
+     *
+     * @param mode in effect before the first write can be acknowledged
+     * @param create whether a new, empty database may be made if this node has never had a copy.
+     *     With a trace of a former copy, or without {@code create}, a missing copy is a failure.
+     * @param limit how long it may take
+     */
+    void primary(Epoch epoch, ReplicationMode mode, boolean create, Duration limit)
+            throws DatabaseException, InterruptedException;
+
+    /**
+     * After a failed {@link #primary}: returns true if this copy has certainly accepted no write in
+     * that epoch, and makes sure that it will not.
+     */
+    boolean abortPromotion(Epoch epoch) throws DatabaseException, IOException, InterruptedException;
+
+    /** Returns a new view of the other node's standby; the caller closes it. */
+    StandbyProgress standbyProgress();
+
+    /**
+     * Begins what is left to do after {@link #primary} and takes the disk: told when clients need
+     * not wait for the services any more. Does not block.
+     */
+    void settle();
+
+    /**
+     * Makes this copy follow the other node's primary; returns when it streams from it. A copy that
+     * can follow as it is does so; otherwise it is made anew from the primary, and what may hold
+     * something that the primary lacks is set aside first, never overwritten. A copy that only its
+     * settings or its host keep from starting stays as it is, and the call fails.
+     *
+     * @param limit how long it may take without any progress
+     * @param progress hears of copying
+     */
+    StandbyResult standby(Epoch epoch, Upstream upstream, Duration limit, Progress progress)
+            throws DatabaseException, InterruptedException;
+
+    /** Makes the next {@link #standby} rebuild the copy even if it could follow; does not block. */
+    void requestRebuild();
+
+    /**
+     * Changes how this primary treats its standby; returns when that is in effect. With {@link
+     * ReplicationMode#SYNCHRONOUS} it is so only when the standby has on disk everything that was
+     * acknowledged before, so that on return nothing acknowledged is on one side alone; if that
+     * cannot be had within {@code limit} the former mode is restored and the call fails.
+     */
+    void replicate(Epoch epoch, ReplicationMode mode, Duration limit)
+            throws DatabaseException, InterruptedException;
+
+    /**
+     * The other node is another one now, or there is none any more. A running primary lets the new
+     * one in and keeps nothing for a former one; anything else learns of it at its next start.
+     */
+    void partnerChanged() throws DatabaseException, InterruptedException;
+
+    /**
+     * Returns whether the database listens where the instance's configuration has it, or does not
+     * run: where not, only its next start changes that, which for a standby is {@link #standby}.
+     */
+    boolean listensAsConfigured();
+
+    /**
+     * A path to the other node is lost or carries again. A standby streams by the first of {@code
+     * upstream}'s addresses from now on, and is without its stream for a moment if that is another
+     * one than before; a primary lets the other node in from all of them. Does nothing to a copy
+     * that does not run.
+     *
+     * @param upstream the other node
+     * @param lost the other node's address on the path that is lost: what came from there is ended
+     */
+    void pathsChanged(Upstream upstream, Optional<String> lost)
+            throws DatabaseException, InterruptedException;
+
+    /**
+     * Notes on disk that the very first copy is to be made here, so that a later life of this node
+     * makes it if this one does not get that far. Does nothing where there is or was a copy.
+     */
+    void expectCreation() throws IOException;
+
+    /**
+     * Leaves with a stopped copy what a human needs to start it by itself, without Understudy. The
+     * copy's directory may be renamed afterwards. Does nothing where there is no copy. An adopted
+     * server is released.
+     *
+     * @param served whether this node was the active one when the instance was removed
+     */
+    void leaveBehind(boolean served) throws DatabaseException;
+
+    /**
+     * Does for an orderly stop what can be done while clients still work, so that the {@link #stop}
+     * that follows is short. Nothing where this is no running primary; what does not succeed is
+     * done by the stop.
+     *
+     * @param limit how long it may take
+     */
+    void prepareStop(Epoch epoch, Duration limit) throws DatabaseException, InterruptedException;
+
+    /**
+     * Stops the database; on return none of its processes runs. Cuts short any other command in
+     * progress.
+     *
+     * @param limit how long an orderly stop may take before it is killed
+     */
+    StopResult stop(Epoch epoch, StopMode mode, Duration limit)
+            throws DatabaseException, InterruptedException;
+
+    /**
+     * Writes a whole copy of this running primary to {@code out}, for the standby's {@link
+     * #standby}. Takes as long as the reader takes; other commands go on meanwhile. The primary
+     * keeps from now on what the copy needs to follow it.
+     */
+    void seed(Epoch epoch, OutputStream out) throws DatabaseException, InterruptedException;
+
+    /**
+     * Returns what makes copies of this database that are kept for another day; empty if adopted.
+     */
+    Optional<BaseBackups> keeper();
+
+    /**
+     * Compares a copy that was set aside with the primary, on whichever node that runs; one at a
+     * time.
+     */
+    SplitDatabase compareSetAside(SplitCopy copy, DifferenceSink sink)
+            throws IOException, SQLException, InterruptedException;
+
+    /** Returns how a service reaches this database. */
+    DatabaseAccess access();
+
+    /** Ends connections and, at once, the database's processes. */
+    @Override
+    void close();
+}

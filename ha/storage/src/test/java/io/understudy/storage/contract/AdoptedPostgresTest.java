@@ -1,0 +1,178 @@
+package io.understudy.storage.contract;
+
+import static io.understudy.storage.contract.EnginePair.LIMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.understudy.core.database.ReplicationMode;
+import io.understudy.core.lease.Epoch;
+import io.understudy.host.Wait;
+import io.understudy.storage.adoption.ServerSurvey;
+import io.understudy.storage.replica.DatabaseEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** With the distribution's PostgreSQL, or the {@code bin} that the property below names. */
+@Tag("full")
+class AdoptedPostgresTest extends AdoptionContract {
+
+    @Override
+    Optional<Installation> installation(Path home, int port) throws IOException {
+        Optional<Path> distribution = PostgresInstallation.distribution();
+        Optional<Path> programs =
+                Optional.ofNullable(System.getProperty("understudy.adopted.postgresql"))
+                        .map(Path::of)
+                        .or(() -> distribution);
+        assumeTrue(programs.isPresent(), "this host has no PostgreSQL");
+        return Optional.of(new PostgresInstallation(home, port, programs.get()));
+    }
+
+    @Override
+    String ownAccountsQuery() {
+        return "SELECT count(*) FROM (SELECT rolname FROM pg_roles UNION SELECT slot_name FROM pg_replication_slots) t WHERE rolname LIKE 'understudy%'";
+    }
+
+    @Override
+    List<String> accountDamage() {
+        return List.of(
+                "DROP ROLE understudy_admin",
+                "ALTER ROLE understudy_admin PASSWORD 'other'",
+                "ALTER ROLE understudy_replicator PASSWORD 'other'",
+                "ALTER ROLE understudy_admin NOSUPERUSER",
+                "REVOKE pg_monitor FROM understudy_replicator");
+    }
+
+    @Override
+    String endOwnConnections() {
+        return "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'understudy'";
+    }
+
+    @Override
+    List<Administration.Task> administration() {
+        return List.of(
+                Administration.Task.sql(false, "VACUUM (FULL, ANALYZE) items"),
+                Administration.Task.sql(
+                        true, "CHECKPOINT; SELECT pg_reload_conf(), pg_stat_reset()"),
+                Administration.Task.sql(
+                        false,
+                        "ALTER TABLE items ALTER id TYPE bigint USING id + 0; SELECT pg_sleep(2)"),
+                Administration.Task.sql(
+                        false,
+                        "ALTER ROLE app PASSWORD 'secret'; ALTER ROLE understudy_admin PASSWORD 'new'; ALTER ROLE understudy_replicator PASSWORD 'new'"));
+    }
+
+    @Override
+    void deleteLogs(EnginePair.Node primary) throws Exception {
+        primary.site().admin("SELECT pg_drop_replication_slot('understudy_beta')");
+        for (int i = 0; i < 7; i++) {
+            primary.site()
+                    .admin("SELECT pg_logical_emit_message(true, 'test', 'x'), pg_switch_wal()");
+            primary.site().admin("CHECKPOINT");
+        }
+    }
+
+    @Test
+    void theCheckNamesWhatIsOutsideTheGuarantee() throws Exception {
+        Installation site = alpha.site();
+        Path space = site.home.resolve("space");
+        Installation.run(site.asOwner("mkdir", space));
+        site.admin("CREATE TABLESPACE fast LOCATION '" + space + "'");
+        site.admin(
+                "CREATE UNLOGGED TABLE cache (id int); ALTER ROLE app SET synchronous_commit = off");
+        site.admin("ALTER SYSTEM SET listen_addresses = '127.84.0.9'");
+
+        ServerSurvey found = survey(alpha);
+
+        assertEquals(2, found.problems().size(), found::toString);
+        assertTrue(
+                text(found.problems())
+                        .matches(".*listen_addresses; run ALTER SYSTEM RESET.*replicated: fast;.*"),
+                found::toString);
+        assertTrue(
+                text(found.warnings()).matches(".*synchronous_commit: app.*app.public.cache.*"),
+                found::toString);
+        assertEquals(List.of("plpgsql"), found.extensions());
+    }
+
+    @Test
+    void theSitesFilesStayInForceAndAlterSystemIsBlocked() throws Exception {
+        pair.pair();
+        Path etc = alpha.site().configFile().getParent();
+        assertTrue(Files.readString(etc.resolve("start.conf")).endsWith("\ndisabled\n"));
+        assertThrows(
+                IOException.class,
+                () -> alpha.site().admin("ALTER SYSTEM SET synchronous_standby_names = ''"));
+
+        Files.writeString(etc.resolve("conf.d/tuning.conf"), "work_mem = 9MB\n");
+        Wait.until(
+                "the new setting",
+                LIMIT,
+                () ->
+                        alpha.engine.observe().standbyAttached()
+                                && alpha.sql("SHOW work_mem").equals(List.of("9MB")));
+        Files.writeString(etc.resolve("conf.d/tuning.conf"), "work_mem = = broken\n");
+        Wait.until(
+                "the notice",
+                LIMIT,
+                () ->
+                        alpha.engine
+                                .observe()
+                                .notice()
+                                .filter(text -> text.contains("is not applied"))
+                                .isPresent());
+
+        alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
+        assertEquals(ReplicationMode.ASYNCHRONOUS, alpha.engine.observe().replication());
+        Files.writeString(
+                beta.site().configFile().resolveSibling("conf.d/tuning.conf"), "work_mem = 5MB\n");
+        Wait.until(
+                "the difference",
+                LIMIT,
+                () ->
+                        beta.engine
+                                .observe()
+                                .notice()
+                                .filter(
+                                        text ->
+                                                text.matches(
+                                                        ".*differently on alpha: .*work_mem;.*"))
+                                .isPresent());
+    }
+
+    @Test
+    void superusersThatTakeEveryConnectionCauseAnAlarmWithTheServersReason() throws Exception {
+        alpha.site().configure("max_connections = 15\n");
+        pair.pair();
+        alpha.site().admin("ALTER ROLE app SUPERUSER");
+        List<Connection> sessions = new ArrayList<>();
+        try {
+            assertThrows(
+                    SQLException.class,
+                    () -> {
+                        while (sessions.size() < 20) {
+                            sessions.add(alpha.connect());
+                        }
+                    });
+            pair.skip(Duration.ofMinutes(1));
+
+            alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
+
+            assertTrue(alpha.engine.observe().notice().orElseThrow().contains("too many clients"));
+        } finally {
+            for (Connection session : sessions) {
+                session.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.understudy.text;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LegacyMessagesTest {
+
+    @Test
+    void aSentenceOfANodeIsTheSamePhraseAgainWithAllThatIsInIt() {
+        Phrase refused = Phrase.of("trouble.REFUSED");
+        Phrase probe = Phrase.of("heard.tcp", "127.0.0.1:80", refused);
+        Phrase said = Phrase.of("heard.see-log", Phrase.of("heard.service", "web", probe));
+        Phrase read = LegacyMessages.parse(said.toString());
+        assertEquals(said.toString(), read.toString());
+        assertEquals(
+                "サービス 'web'：127.0.0.1:80 の TCP プローブが失敗：接続が拒否されました。ログを確認して設定を修正してください",
+                read.in(Locale.JAPAN));
+    }
+
+    @Test
+    void whatNoPhraseSaysStaysAsItIs() {
+        String foreign = "FATAL: no pg_hba.conf entry for host $1 {0}";
+        assertEquals(foreign, LegacyMessages.parse(foreign).in(Locale.KOREA));
+        assertEquals("", LegacyMessages.parse("").in(Locale.KOREA));
+    }
+
+    @Test
+    void everySentenceThatIsReadBackIsReadAsItself() {
+        LegacyMessages.texts(Locale.ENGLISH)
+                .forEach(
+                        (key, text) -> {
+                            Phrase said = Phrase.of(key, "v0", "v1", "v2", "v3");
+                            assertEquals(
+                                    said.toString(),
+                                    LegacyMessages.parse(said.toString()).toString());
+                            assertEquals(
+                                    said.in(Locale.JAPAN),
+                                    LegacyMessages.parse(said.toString()).in(Locale.JAPAN),
+                                    key);
+                        });
+    }
+
+    @Test
+    void anEventTellsItsCauseInTheReadersLanguage() {
+        Map<String, String> details =
+                Map.of("node", "beta", "why", Phrase.of("heard.exit", 3).toString());
+        assertEquals(
+                "서비스",
+                Messages.in(Locale.KOREA)
+                        .event("SERVICE_FAILED", Optional.empty(), details)
+                        .replaceAll(".*(서비스).*상태 3\\(으\\)로 끝났습니다.*", "$1"));
+        assertEquals(
+                "A critical service of - failed on beta: its process ended with status 3.",
+                Messages.in(Locale.ENGLISH).event("SERVICE_FAILED", Optional.empty(), details));
+    }
+}

@@ -1,9 +1,0 @@
-package io.understudy.cli.database;
-
-/** The output formats of pg_dump that a dump can have. */
-public enum DumpFormat {
-    /** An SQL script for psql. */
-    PLAIN,
-    /** A compressed archive for pg_restore. */
-    CUSTOM
-}
