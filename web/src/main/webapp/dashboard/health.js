@@ -60,7 +60,7 @@ function worstRows(rows) {
 function healthOf(part) {
   const [kind, name] = "condition" in part ? ["condition", part.condition] : ["role", part.role];
   const tone = TONES[name] ?? "quiet";
-  return { tone: tone === "good" && part.problem ? "warn" : tone, text: word(kind, name), problem: part.problem };
+  return { tone: tone === "good" && part.problem ? "warn" : tone, text: word(kind, name), problem: message(part) };
 }
 
 /**
@@ -88,7 +88,7 @@ export function healthTable(cluster) {
       });
       return {
         tones: states.map((one) => one?.tone ?? "quiet"),
-        cells: [title(instance, name), ...states.map((one) => one ? [state(one.tone, one.text), one.problem && hint(heard(one.problem))] : "–")],
+        cells: [title(instance, name), ...states.map((one) => one ? [state(one.tone, one.text), one.problem && hint(one.problem)] : "–")],
       };
     })));
   if (rows.length === 0) {

@@ -2,7 +2,7 @@
 
 import { h } from "./dom.js";
 import { badge, cell, head, sign } from "./parts.js";
-import { duration, millis, t, word } from "./text.js";
+import { duration, message, millis, t, word } from "./text.js";
 
 // Whether one more member may fail. Who is missing is seen beside it, and what to do about them is the headline's to say;
 // what else keeps a member from voting is told by the node.
@@ -11,7 +11,7 @@ export function standing(view) {
     return t(view.redundant ? "cluster.together" : view.casting.role === "ALONE" ? "cluster.alone" : "cluster.waiting", { node: view.node });
   }
   const missing = view.members.some((one) => one.seat && !one.removed && !["SELF", "HEARD"].includes(one.contact));
-  return view.redundant ? t("cluster.redundant") : !missing && view.redundancyProblem || t("cluster.not-redundant");
+  return view.redundant ? t("cluster.redundant") : !missing && message(view, "redundancyProblem") || t("cluster.not-redundant");
 }
 
 export function members(view) {

@@ -2,7 +2,7 @@
 
 import { h } from "./dom.js";
 import { badge } from "./parts.js";
-import { clock, has, localTime, t, word } from "./text.js";
+import { clock, has, localTime, t, translated, word } from "./text.js";
 
 export function eventBadge(event) {
   return badge({ INFO: "quiet", WARNING: "warn", ALARM: "alarm" }[event.severity] ?? "quiet", t(`eventseverity.${event.severity}`));
@@ -15,7 +15,7 @@ export function eventText(event) {
   }
   const values = { instance: event.instance ?? "–", node: event.node ?? "–", ...event.details };
   for (const [name, value] of Object.entries(values)) {
-    values[name] = localTime(value);
+    values[name] = translated(event.messages?.[name], localTime(value));
     if (/^[A-Z][A-Z_]+$/.test(value) && has(`${name}.${value}`)) {
       values[name] = word(name, value);
     }

@@ -49,15 +49,16 @@ function button(key, what, name = "", kind = "quiet") {
   return h("button", { type: "button", class: kind, "data-what": what, "data-name": name }, t(key));
 }
 
-function outcome({ node, arrived, problem, millis: took }) {
+function outcome(trial) {
+  const { node, arrived, millis: took } = trial;
   return h("p", { class: arrived ? null : "problem" },
-    arrived ? t("notices.arrived", { node, time: millis(took) }) : t("notices.missed", { node, why: heard(problem) }));
+    arrived ? t("notices.arrived", { node, time: millis(took) }) : t("notices.missed", { node, why: message(trial) }));
 }
 
 function state(one) {
   const reached = model.view.destinations.find(({ name }) => name === one.name);
   return [
-    reached?.failures > 0 && h("p", { class: "problem" }, t("notices.fails", { n: reached.failures, why: heard(reached.problem ?? "") })),
+    reached?.failures > 0 && h("p", { class: "problem" }, t("notices.fails", { n: reached.failures, why: message(reached) ?? "" })),
     reached?.lost > 0 && h("p", { class: "because" }, t("notices.lost", { n: reached.lost })),
     h("p", { class: "label" }, reached?.reached ? t("notices.reached", { time: both(reached.reached) }) : t("notices.never")),
   ];

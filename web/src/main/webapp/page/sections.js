@@ -17,7 +17,7 @@ import { cell, fact, head, sign } from "./parts.js";
 import { servicesCard } from "./services.js";
 import { setAsideCard } from "./setaside.js";
 import { ACTIONS, assess, offer } from "./situation.js";
-import { both, clock, duration, millis, number, said, t, word } from "./text.js";
+import { both, clock, duration, message, millis, number, said, t, word } from "./text.js";
 import { whyPanel } from "./why.js";
 
 const isLoss = ({ key }) => key.startsWith("preview.");
@@ -143,7 +143,7 @@ function facts(view, group, instance) {
     instance.addressStates?.length > 0 && fact("instance.addresses", instance.addressStates.map(address)),
     instance.ports?.length > 0 && fact("instance.ports", instance.ports[0].ports.join(", "), instance.ports.map((it) =>
       h("div", {}, sign(it.state === "OFF" ? "warn" : "good"), `${it.node} `, h("small", {}, word("gate", it.state),
-        it.problem ? ` (${it.problem})` : null)))),
+        it.problem ? ` (${message(it)})` : null)))),
     instance.waiting?.length > 0 && fact("instance.waiting", sign("warn"), instance.waiting.map((one) =>
       h("div", {}, t(`waiting.${one.command ? one.part : "NODE"}`, one), " ", one.command && command(one.command)))),
     instance.phase && h("div", {}, h("dt", {}, t("instance.here", { node: view.node })), h("dd", {}, word("here", instance.phase))),
@@ -153,7 +153,7 @@ function facts(view, group, instance) {
 function address(one) {
   const details = [one.by, one.reached === "CONFIRMED" ? null : one.mac,
     one.confirmedAfterMillis != null ? duration(one.confirmedAfterMillis / 1000) : null,
-    one.rival ? t("rival", { mac: one.rival }) : null, one.problem].filter((it) => it);
+    one.rival ? t("rival", { mac: one.rival }) : null, message(one)].filter((it) => it);
   return h("div", {}, sign(one.rival ? "alarm" : REACHED[one.reached] ?? "warn"), `${one.address} → ${one.node} `,
     h("small", {}, word("reached", one.reached), details.length > 0 ? ` (${details.join(", ")})` : null));
 }

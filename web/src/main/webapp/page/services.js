@@ -48,7 +48,7 @@ function table(services, view, instance) {
         badge(service.severity, word("condition", service.byHand ? "STOPPED_BY_HAND" : service.condition)),
         service.restarts > 0 && [" ", h("small", {}, t("services.restarts", { count: number(service.restarts) }))],
         service.problem && !service.byHand && h("p", { class: "problem" }, heard(service.problem)),
-        service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", service.lastEnding)),
+        service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", message(service, "lastEnding"))),
       cell("services.use", h("small", {}, use(service).join(" · ") || "–")),
       cell("services.do", buttons(service, view, instance))))));
 }

@@ -3,11 +3,10 @@
 import { ROOT } from "./root.js";
 
 const KEY = "understudy.language";
-const HEARD = "heard:";
+const PHRASE = "phrase:";
 const PLACE = /\{(\d)\}/g;
 let texts = {};
 let language = "en";
-let sentences = [];
 
 export async function loadTexts(wanted) {
   const chosen = wanted ?? localStorage.getItem(KEY);
@@ -19,8 +18,6 @@ export async function loadTexts(wanted) {
   const view = await answer.json();
   texts = view.texts;
   language = view.language;
-  sentences = Object.keys(texts).filter((key) => key.startsWith(HEARD)).map(sentence)
-    .sort((one, other) => other.words - one.words);
   document.documentElement.lang = language;
   if (wanted) {
     localStorage.setItem(KEY, wanted);
@@ -52,24 +49,27 @@ export function because(codes, node) {
   });
 }
 
-// Nodes tell one another what failed in English; most of these sentences are known here by it.
-function sentence(key) {
-  const english = key.slice(HEARD.length);
-  const pattern = english.split(PLACE).map((part, i) => i % 2 ? "(.+?)" : part.replace(/[^\w\s]/g, "\\$&")).join("");
-  return {
-    at: new RegExp(`^${pattern}$`, "s"), places: [...english.matchAll(PLACE)].map((found) => found[1]),
-    text: texts[key], words: english.replace(PLACE, "").length,
-  };
+// A message's code and arguments in the reader's language; undefined if this page lacks one of its texts.
+function phrase(coded) {
+  if (typeof coded === "string") {
+    return coded;
+  }
+  const text = texts[PHRASE + coded.key] ?? texts[coded.key];
+  const values = coded.values.map(phrase);
+  if (text === undefined || values.includes(undefined)) {
+    return undefined;
+  }
+  const whole = text.replace(PLACE, (place, index) => values[index] ?? place);
+  return coded.key === "clause" ? whole.replace(/[.。]$/, "") : whole;
 }
 
-// A node's words about a failure, in the reader's language. One sentence may be the beginning of another: the longest first.
-export function heard(english) {
-  const known = language === "en" ? null : sentences.find(({ at }) => at.test(english));
-  if (!known) {
-    return english;
-  }
-  const values = english.match(known.at);
-  return known.text.replace(PLACE, (whole, place) => heard(values[known.places.indexOf(place) + 1]));
+export function translated(coded, english) {
+  return (language !== "en" && coded ? phrase(coded) : undefined) ?? english;
+}
+
+// A field that holds an English sentence, in the reader's language: its sibling has the code.
+export function message(holder, field = "problem") {
+  return translated(holder[`${field}Message`], holder[field]);
 }
 
 function humanised(name) {
@@ -141,7 +141,7 @@ export function said(sentence) {
   }
   const values = {};
   for (const [name, value] of Object.entries(sentence.values ?? {})) {
-    values[name] = has(`${name}.${value}`) ? t(`${name}.${value}`) : heard(localTime(value));
+    values[name] = has(`${name}.${value}`) ? t(`${name}.${value}`) : translated(sentence.messages?.[name], localTime(value));
   }
   return t(sentence.key, values);
 }

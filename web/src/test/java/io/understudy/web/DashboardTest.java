@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
+import io.understudy.text.LegacyMessages;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.Pair;
 import io.understudy.web.node.RememberingNode;
@@ -44,7 +45,8 @@ class DashboardTest {
         }
         ClusterView view = node.view();
         node.availability.sampleLag(view);
-        node.availability.verified(Optional.of(NMS), "tickets 7", Optional.of(problem));
+        node.availability.verified(
+                Optional.of(NMS), "tickets 7", Optional.of(LegacyMessages.parse(problem)));
     }
 
     private RestServer server() throws Exception {

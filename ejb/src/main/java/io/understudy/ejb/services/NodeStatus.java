@@ -1,6 +1,8 @@
 package io.understudy.ejb.services;
 
 import io.understudy.ejb.services.ServiceView.ServiceState;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.Map;
 
 /**
@@ -18,5 +20,10 @@ record NodeStatus(Map<String, ProcessStatus> services) {
      * @param stoppedByHand whether an operator has stopped it
      */
     record ProcessStatus(
-            ServiceState state, String revision, String problem, boolean stoppedByHand) {}
+            ServiceState state,
+            String revision,
+            @EnglishInJson Phrase problem,
+            boolean stoppedByHand) {
+        static final Phrase NO_PROBLEM = Phrase.plain("");
+    }
 }

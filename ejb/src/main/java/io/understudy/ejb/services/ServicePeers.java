@@ -121,7 +121,7 @@ final class ServicePeers {
     private Subject decrypt(String request) throws IOException, PeerRefusal {
         Optional<String> json = cipher.decrypt(request);
         if (json.isEmpty()) {
-            throw new PeerRefusal("The nodes have different secrets.");
+            throw new PeerRefusal(Phrase.of("peer.other-secrets"));
         }
         return PeerJson.read(json.get().getBytes(StandardCharsets.UTF_8), Subject.class);
     }
@@ -241,7 +241,7 @@ final class ServicePeers {
     private static RefusedException failed(NodeName target, Throwable cause) {
         return new RefusedException(
                 ErrorCode.PEER_NOT_READY,
-                Phrase.of("services.node-failed", target, cause.getMessage()),
+                Phrase.of("services.node-failed", target, cause),
                 Phrase.of("services.node-failed.next", target));
     }
 }

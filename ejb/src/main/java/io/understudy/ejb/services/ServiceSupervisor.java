@@ -1,5 +1,6 @@
 package io.understudy.ejb.services;
 
+import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
@@ -34,7 +35,7 @@ final class ServiceSupervisor {
     private final ServiceRepository repository;
     private final Function<NodeName, Optional<NodeStatus>> peerStatus;
     private final Map<ServiceType, Applied> applied = new ConcurrentHashMap<>();
-    private final Map<ServiceType, String> writeErrors = new ConcurrentHashMap<>();
+    private final Map<ServiceType, Phrase> writeErrors = new ConcurrentHashMap<>();
 
     /**
      * The files on disk.
@@ -65,7 +66,8 @@ final class ServiceSupervisor {
                     reconcile(type, service, deployment.get().instance(), layout);
                     writeErrors.remove(type);
                 } catch (IOException e) {
-                    String error = "cannot write " + directory(type) + ": " + e;
+                    Phrase error =
+                            Phrase.of("host.not-writable", directory(type), Trouble.describe(e));
                     if (!error.equals(writeErrors.put(type, error))) {
                         LOG.log(System.Logger.Level.ERROR, "{0}", error);
                     }
@@ -141,7 +143,10 @@ final class ServiceSupervisor {
             if (deployment.isPresent()) {
                 services.put(type.id(), status(type, deployment.get()));
             } else if (isPresent(type)) {
-                services.put(type.id(), new ProcessStatus(ServiceState.STOPPING, "", "", false));
+                services.put(
+                        type.id(),
+                        new ProcessStatus(
+                                ServiceState.STOPPING, "", ProcessStatus.NO_PROBLEM, false));
             }
         }
         return new NodeStatus(services);
@@ -154,7 +159,7 @@ final class ServiceSupervisor {
                         .filter(a -> a.restart().isDone())
                         .map(Applied::revision)
                         .orElse("");
-        String writeError = writeErrors.get(type);
+        Phrase writeError = writeErrors.get(type);
         if (writeError != null && deployment.managed()) {
             return new ProcessStatus(ServiceState.FAILED, revision, writeError, false);
         }
@@ -164,15 +169,21 @@ final class ServiceSupervisor {
                                 new ProcessStatus(
                                         state(facts),
                                         revision,
-                                        facts.problem().orElse(""),
+                                        facts.problem().orElse(ProcessStatus.NO_PROBLEM),
                                         isStoppedByHand(facts)))
-                .orElseGet(() -> new ProcessStatus(ServiceState.STARTING, revision, "", false));
+                .orElseGet(
+                        () ->
+                                new ProcessStatus(
+                                        ServiceState.STARTING,
+                                        revision,
+                                        ProcessStatus.NO_PROBLEM,
+                                        false));
     }
 
     /** A standby's first replica may take longer than the start limit, and is no failure. */
     static ServiceState state(ServiceFacts facts) {
         boolean awaitsData =
-                facts.problem().orElse("").contains(Phrase.of("heard.health-no-data").toString());
+                facts.problem().flatMap(why -> why.find("heard.health-no-data")).isPresent();
         return switch (facts.condition()) {
             case RUNNING -> ServiceState.RUNNING;
             case STARTING -> ServiceState.STARTING;

@@ -150,8 +150,7 @@ final class ServiceViews {
         if (outdated && process.state() == ServiceState.RUNNING) {
             return node(name, ServiceState.STARTING, Phrase.of("services.restart-pending"));
         }
-        return new ServiceNode(
-                name.value(), process.state(), Messages.in(locale).heard(process.problem()));
+        return new ServiceNode(name.value(), process.state(), process.problem().in(locale));
     }
 
     private ServiceNode node(NodeName name, ServiceState state, Phrase detail) {

@@ -19,7 +19,7 @@ class ServiceSupervisorTest {
                         ServiceCondition.FAILED,
                         0,
                         Optional.empty(),
-                        Optional.of(problem.toString())));
+                        Optional.of(problem)));
     }
 
     @Test

@@ -29,6 +29,7 @@ import io.understudy.node.split.LoserData;
 import io.understudy.node.status.ClusterViews;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.Replica;
+import io.understudy.text.Phrase;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -232,16 +233,13 @@ record SharedNode(
 
     @Override
     public void tell(
-            Optional<InstanceName> instance,
-            String severity,
-            String code,
-            Map<String, String> details) {
+            Optional<InstanceName> instance, String severity, String code, Map<String, ?> details) {
         happenings.append(instance, code, severity, details);
     }
 
     @Override
     public void backupVerified(
-            Optional<InstanceName> instance, String backup, Optional<String> problem) {
+            Optional<InstanceName> instance, String backup, Optional<Phrase> problem) {
         availability.verified(instance, backup, problem);
     }
 }

@@ -15,15 +15,15 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import io.understudy.text.EnglishInJson;
 import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
-import io.understudy.text.Sentence;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Writes each {@link Sentence} as English and as a code, and reads it from either. */
+/** Writes each {@link EnglishInJson} as English and as a code, and reads it from either. */
 final class SentenceModule extends SimpleModule {
     private static final long serialVersionUID = 1L;
 
@@ -37,7 +37,7 @@ final class SentenceModule extends SimpleModule {
                             List<BeanPropertyWriter> properties) {
                         properties.replaceAll(
                                 property ->
-                                        property.getAnnotation(Sentence.class) == null
+                                        property.getAnnotation(EnglishInJson.class) == null
                                                 ? property
                                                 : new Writer(property));
                         return properties;
@@ -56,7 +56,7 @@ final class SentenceModule extends SimpleModule {
                                         .filter(
                                                 component ->
                                                         component.isAnnotationPresent(
-                                                                Sentence.class))
+                                                                EnglishInJson.class))
                                         .map(RecordComponent::getName)
                                         .toList();
                         return fields.isEmpty() ? standard : new Reader(standard, fields);
@@ -76,7 +76,7 @@ final class SentenceModule extends SimpleModule {
                 throws Exception {
             if (get(bean) instanceof Phrase phrase) {
                 out.writeStringField(getName(), phrase.toString());
-                provider.defaultSerializeField(getName() + Sentence.SUFFIX, phrase, out);
+                provider.defaultSerializeField(getName() + EnglishInJson.SUFFIX, phrase, out);
             } else {
                 super.serializeAsField(bean, out, provider);
             }
@@ -108,7 +108,7 @@ final class SentenceModule extends SimpleModule {
                             field,
                             phrase(
                                     object.get(field).asText(),
-                                    object.remove(field + Sentence.SUFFIX),
+                                    object.remove(field + EnglishInJson.SUFFIX),
                                     context));
                 }
             }

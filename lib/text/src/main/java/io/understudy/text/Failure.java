@@ -50,6 +50,11 @@ public record Failure(Phrase cause, Phrase next) implements Phrased {
         return wraps ? carriedBy(cause) : Optional.empty();
     }
 
+    /** Returns the cause and the next step as two sentences. */
+    public Phrase whole() {
+        return Phrase.of("pair", cause.asSentence(), next);
+    }
+
     @Override
     public Phrase phrase() {
         return cause;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * Recognises the English sentences that released versions have stored or still send. Everything
- * newer carries its code; see {@link Sentence}.
+ * newer carries its code; see {@link EnglishInJson}.
  */
 public final class LegacyMessages {
 
@@ -54,7 +54,7 @@ public final class LegacyMessages {
     }
 
     /** Returns the texts of all phrases that can be read back, by their keys. */
-    public static Map<String, String> texts(Locale locale) {
+    static Map<String, String> texts(Locale locale) {
         Map<String, String> texts = new TreeMap<>(Phrase.texts(locale));
         texts.keySet().removeIf(key -> KINDS.stream().noneMatch(key::startsWith));
         return texts;
@@ -74,5 +74,16 @@ public final class LegacyMessages {
             }
         }
         return Phrase.plain(sentence);
+    }
+
+    /** Returns the coded messages for the named values of an event or a sentence. */
+    public static Map<String, Phrase> parse(Map<String, String> named) {
+        Map<String, Phrase> coded = new TreeMap<>();
+        for (String name : List.of("why", "problem", "trouble")) {
+            if (named != null && named.get(name) != null) {
+                coded.put(name, parse(named.get(name)));
+            }
+        }
+        return coded;
     }
 }

@@ -25,9 +25,6 @@ public final class Messages {
 
     private static final Pattern UNSAID = Pattern.compile("\\s*[:：]\\s*$");
 
-    /** Values that are sentences of nodes. */
-    private static final Set<String> HEARD = Set.of("why", "problem", "trouble");
-
     /** The suffixes of the files that make up a bundle. */
     private static final List<String> FEATURES =
             List.of(
@@ -89,17 +86,19 @@ public final class Messages {
     /**
      * Returns the text of {@code key} with the values in place of their names. A value that is a
      * constant's name of the kind that the placeholder is called after is translated: the value
-     * PEER_DOWN of {@code {reason}}, HEARD of {@code {contact}}. A name without a value shows as
-     * "-". Line ends in values become spaces.
+     * PEER_DOWN of {@code {reason}}, HEARD of {@code {contact}}. A {@link Phrase} is translated
+     * too. A name without a value shows as "-". Line ends in values become spaces.
      */
-    public String text(String key, Map<String, String> values) {
+    public String text(String key, Map<String, ?> values) {
         Matcher matcher = PLACEHOLDER.matcher(text(key));
         StringBuilder result = new StringBuilder();
         while (matcher.find()) {
             String name = matcher.group(1);
-            String value = SingleLine.of(values.getOrDefault(name, "-"));
-            String translated =
-                    textOr(name + "." + value, HEARD.contains(name) ? heard(value) : value);
+            Object given = values.containsKey(name) ? values.get(name) : "-";
+            String value =
+                    SingleLine.of(
+                            given instanceof Phrase coded ? text(coded) : String.valueOf(given));
+            String translated = textOr(name + "." + value, value);
             matcher.appendReplacement(result, Matcher.quoteReplacement(translated));
         }
         return matcher.appendTail(result).toString();
@@ -118,21 +117,16 @@ public final class Messages {
      * @param details its named values; with {@code changer} a second sentence says that a change of
      *     configuration went before
      */
-    public String event(String code, Optional<?> instance, Map<String, String> details) {
-        Map<String, String> values = new HashMap<>(details);
+    public String event(String code, Optional<?> instance, Map<String, ?> details) {
+        Map<String, Object> values = new HashMap<>(details);
         instance.ifPresent(i -> values.putIfAbsent("instance", i.toString()));
         values.computeIfPresent(
                 "operation",
-                (name, value) -> textOr("action." + value, textOr("copy-kind." + value, value)));
+                (name, value) ->
+                        textOr("action." + value, textOr("copy-kind." + value, value.toString())));
         // A sentence that ends with what was left empty ends before it.
         String said = UNSAID.matcher(text("event." + code, values)).replaceFirst("");
         return details.containsKey("changer") ? said + " " + text("after-change", values) : said;
-    }
-
-    /** Returns what a node said of a failure, in this language. */
-    public String heard(String sentence) {
-        Locale locale = bundle.getLocale();
-        return locale.equals(Locale.ROOT) ? sentence : LegacyMessages.parse(sentence).in(locale);
     }
 
     private String textOr(String key, String fallback) {

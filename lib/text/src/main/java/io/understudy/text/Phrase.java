@@ -1,13 +1,18 @@
 package io.understudy.text;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A sentence for people, or a part of one, that is told in the language of whoever reads it: its
@@ -20,6 +25,7 @@ import java.util.stream.Collectors;
 public record Phrase(String key, List<Object> values) {
 
     private static final String BUNDLE = "io.understudy.text.phrases";
+    private static final String CLAUSE = "clause";
     private static final Pattern PLACE = Pattern.compile("\\{([0-9])\\}");
 
     /** Takes a phrase among the values also as the map that JSON makes of it. */
@@ -59,7 +65,7 @@ public record Phrase(String key, List<Object> values) {
     }
 
     /** Returns every text in that language, by its key. */
-    static Map<String, String> texts(Locale locale) {
+    public static Map<String, String> texts(Locale locale) {
         ResourceBundle bundle = Messages.bundle(BUNDLE, locale);
         return bundle.keySet().stream().collect(Collectors.toMap(key -> key, bundle::getString));
     }
@@ -77,18 +83,112 @@ public record Phrase(String key, List<Object> values) {
         String text =
                 bundle.containsKey(key) ? bundle.getString(key) : Messages.in(locale).text(key);
         Matcher place = PLACE.matcher(text);
-        return place.replaceAll(
-                found -> {
-                    int index = Integer.parseInt(found.group(1));
-                    Object value = index < values.size() ? values.get(index) : found.group();
-                    String told = value instanceof Phrase part ? part.in(locale) : value.toString();
-                    return Matcher.quoteReplacement(told);
-                });
+        String whole =
+                place.replaceAll(
+                        found -> {
+                            int index = Integer.parseInt(found.group(1));
+                            Object value =
+                                    index < values.size() ? values.get(index) : found.group();
+                            String told =
+                                    value instanceof Phrase part
+                                            ? part.in(locale)
+                                            : value.toString();
+                            return Matcher.quoteReplacement(told);
+                        });
+        return key.equals(CLAUSE) ? whole.replaceFirst("[.。]$", "") : whole;
     }
 
     /** Returns it in English. */
     @Override
     public String toString() {
         return in(Locale.ENGLISH);
+    }
+
+    /** Returns it as a part of another sentence: without its full stop. */
+    public Phrase asClause() {
+        return of(CLAUSE, this);
+    }
+
+    /** Returns the first phrase with that key: this one, or one among its arguments. */
+    public Optional<Phrase> find(String wanted) {
+        return key.equals(wanted)
+                ? Optional.of(this)
+                : values.stream()
+                        .flatMap(
+                                value ->
+                                        value instanceof Phrase part
+                                                ? part.find(wanted).stream()
+                                                : Stream.empty())
+                        .findFirst();
+    }
+
+    /** Joins sentences with spaces; empty for none. */
+    public static Optional<Phrase> join(List<Phrase> sentences) {
+        return join("pair", sentences);
+    }
+
+    /** Joins clauses with semicolons; empty for none. */
+    public static Optional<Phrase> list(List<Phrase> clauses) {
+        return join("joined.list", clauses);
+    }
+
+    private static Optional<Phrase> join(String key, List<Phrase> parts) {
+        int half = parts.size() / 2;
+        return half == 0
+                ? parts.stream().findFirst()
+                : Optional.of(
+                        of(
+                                key,
+                                join(key, parts.subList(0, half)).orElseThrow(),
+                                join(key, parts.subList(half, parts.size())).orElseThrow()));
+    }
+
+    /** Returns named values as English texts, for programs and for released versions. */
+    public static Map<String, String> english(Map<String, ?> named) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        named.forEach((name, value) -> texts.put(name, String.valueOf(value)));
+        return texts;
+    }
+
+    /** Returns the coded messages among named values. */
+    public static Map<String, Phrase> among(Map<String, ?> named) {
+        Map<String, Phrase> coded = new TreeMap<>();
+        named.forEach(
+                (name, value) -> {
+                    if (value instanceof Phrase phrase) {
+                        coded.put(name, phrase);
+                    }
+                });
+        return coded;
+    }
+
+    /** Returns the texts, each replaced by its coded message if this version knows that. */
+    public static Map<String, Object> merged(Map<String, String> texts, Map<String, Phrase> coded) {
+        Map<String, Object> named = new LinkedHashMap<>(texts == null ? Map.of() : texts);
+        coded.forEach(
+                (name, phrase) -> {
+                    if (phrase.known()) {
+                        named.put(name, phrase);
+                    }
+                });
+        return named;
+    }
+
+    /** Returns it as a sentence of its own: with one full stop. */
+    public Phrase asSentence() {
+        return of("full-stop", asClause());
+    }
+
+    /** Returns it with each text among its arguments changed, for instance to hide a secret. */
+    public Phrase mapTexts(UnaryOperator<String> change) {
+        return new Phrase(
+                key,
+                values.stream()
+                        .<Object>map(
+                                value ->
+                                        value instanceof Phrase part
+                                                ? part.mapTexts(change)
+                                                : change.apply(value.toString()))
+                        .toList());
     }
 }

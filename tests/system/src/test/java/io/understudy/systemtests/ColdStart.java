@@ -53,7 +53,9 @@ final class ColdStart {
             assertTrue(after > before, "the epoch rises from " + before + ", and is " + after);
             ClusterView view = cluster.status(active).orElseThrow();
             assertFalse(view.redundant(), cluster::describe);
-            assertTrue(view.redundancyProblem().contains(absent), view::redundancyProblem);
+            assertTrue(
+                    view.redundancyProblem().toString().contains(absent),
+                    () -> String.valueOf(view.redundancyProblem()));
             load.finish().assertGood();
         }
         cluster.member(absent).start();

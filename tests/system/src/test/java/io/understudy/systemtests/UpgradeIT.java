@@ -134,7 +134,9 @@ class UpgradeIT {
                                     .contains("older version, stop all members and upgrade"));
             ClusterView view = cluster.status(Layout.ALPHA).orElseThrow();
             assertFalse(view.redundant(), cluster::describe);
-            assertTrue(view.redundancyProblem().contains(Layout.BETA), view::redundancyProblem);
+            assertTrue(
+                    view.redundancyProblem().toString().contains(Layout.BETA),
+                    () -> String.valueOf(view.redundancyProblem()));
             load.awaitWritesAfter(System.nanoTime(), LIMIT);
             assertEquals(List.of(), load.watch().servingSince(Layout.BETA, began));
             load.finish().assertGood();

@@ -143,13 +143,11 @@ record EventFilter(
     }
 
     private boolean says(EventView event) {
-        Map<String, String> details = new HashMap<>();
+        Map<String, Object> details = new HashMap<>();
         if (event.node() != null) {
             details.put("node", event.node());
         }
-        if (event.details() != null) {
-            details.putAll(event.details());
-        }
+        details.putAll(event.values());
         String sentence =
                 words.event(
                         event.code(),
@@ -160,7 +158,7 @@ record EventFilter(
         return contains(sentence)
                 || contains(event.message())
                 || contains(event.code())
-                || details.values().stream().anyMatch(this::contains);
+                || details.values().stream().map(String::valueOf).anyMatch(this::contains);
     }
 
     private boolean contains(String where) {

@@ -2,7 +2,6 @@ package io.understudy.web.json;
 
 import io.understudy.text.Phrase;
 import jakarta.annotation.Priority;
-import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.ClientErrorException;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -44,9 +43,10 @@ public class BodyLimit implements ContainerRequestFilter {
     }
 
     private static ClientErrorException tooLarge(int most) {
-        return new ClientErrorException(
-                Phrase.of("heard.body-large", most).toString(),
-                Response.Status.REQUEST_ENTITY_TOO_LARGE);
+        return new BodyException(
+                Phrase.of("heard.body-large", most),
+                Response.Status.REQUEST_ENTITY_TOO_LARGE,
+                null);
     }
 
     private static final class Limited extends FilterInputStream {
@@ -74,8 +74,8 @@ public class BodyLimit implements ContainerRequestFilter {
                 return read;
             } catch (IOException brokenOff) {
                 // The client's fault, and no incident for the log.
-                throw new BadRequestException(
-                        Phrase.of("heard.body-incomplete").toString(), brokenOff);
+                throw new BodyException(
+                        Phrase.of("heard.body-incomplete"), Response.Status.BAD_REQUEST, brokenOff);
             }
         }
 

@@ -8,12 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.understudy.json.Json;
 import io.understudy.text.Phrase;
-import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.NoContentException;
+import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.MessageBodyReader;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 import jakarta.ws.rs.ext.Provider;
@@ -62,11 +62,12 @@ public class JsonBody implements MessageBodyReader<Object>, MessageBodyWriter<Ob
         try {
             Object read = MAPPER.readValue(bytes, type);
             if (read == null) {
-                throw new BadRequestException(Phrase.of("heard.body-null").toString());
+                throw new BodyException(
+                        Phrase.of("heard.body-null"), Response.Status.BAD_REQUEST, null);
             }
             return read;
         } catch (JsonProcessingException broken) {
-            throw new BadRequestException(words(broken), broken);
+            throw new BodyException(words(broken), Response.Status.BAD_REQUEST, broken);
         }
     }
 
@@ -90,18 +91,15 @@ public class JsonBody implements MessageBodyReader<Object>, MessageBodyWriter<Ob
         body.write(MAPPER.writeValueAsBytes(value));
     }
 
-    private static String words(JsonProcessingException broken) {
+    private static Phrase words(JsonProcessingException broken) {
         if (broken instanceof UnrecognizedPropertyException unknown) {
             return Phrase.of(
-                            "heard.body-key",
-                            unknown.getPropertyName(),
-                            unknown.getKnownPropertyIds())
-                    .toString();
+                    "heard.body-key", unknown.getPropertyName(), unknown.getKnownPropertyIds());
         }
         if (broken instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
             String key = mapping.getPath().get(0).getFieldName();
-            return Phrase.of("heard.body-kind", key).toString();
+            return Phrase.of("heard.body-kind", key);
         }
-        return Phrase.of("heard.body-unread").toString();
+        return Phrase.of("heard.body-unread");
     }
 }

@@ -5,7 +5,6 @@ import io.understudy.ejb.management.ManagementErrors;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import jakarta.ejb.EJBException;
 import jakarta.ws.rs.WebApplicationException;
@@ -107,7 +106,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
 
     private Phrase detailOf(ErrorCode code, WebApplicationException thrown) {
         if (code == ErrorCode.MALFORMED_REQUEST || code == ErrorCode.TOO_LARGE) {
-            return LegacyMessages.parse(String.valueOf(thrown.getMessage()));
+            return Phrase.cause(thrown);
         }
         return Phrase.of("code-at", code.title(), path());
     }

@@ -1,7 +1,7 @@
 package io.understudy.web.text;
 
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -106,10 +106,11 @@ public final class Texts {
         Messages messages = Messages.in(Locale.forLanguageTag(language));
         Map<String, String> texts = new TreeMap<>();
         messages.keys().forEach(key -> texts.put(key, messages.text(key)));
-        // By the English in which nodes tell one another what failed.
-        Map<String, String> heard = LegacyMessages.texts(Locale.forLanguageTag(language));
-        LegacyMessages.texts(Locale.ENGLISH)
-                .forEach((key, english) -> texts.put("heard:" + english, heard.get(key)));
+        // English comes with each message.
+        if (!language.equals(FIRST)) {
+            Phrase.texts(Locale.forLanguageTag(language))
+                    .forEach((key, text) -> texts.put("phrase:" + key, text));
+        }
         return texts;
     }
 

@@ -36,7 +36,8 @@ public final class FakeNotices implements Alerts {
                                                 "2026-01-02T03:12:00Z",
                                                 "2026-01-02T03:15:00Z",
                                                 2,
-                                                "the manager does not confirm informs",
+                                                Phrase.plain(
+                                                        "the manager does not confirm informs"),
                                                 0))
                         .toList(),
                 List.of(
@@ -79,6 +80,7 @@ public final class FakeNotices implements Alerts {
         }
         return List.of(
                 new Trial("alpha", true, 12, null),
-                new Trial("beta", false, 3000, "the manager does not confirm informs"));
+                new Trial(
+                        "beta", false, 3000, Phrase.plain("the manager does not confirm informs")));
     }
 }

@@ -17,13 +17,18 @@ import com.github.victools.jsonschema.generator.SchemaGenerationContext;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
+import com.github.victools.jsonschema.generator.TypeScope;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -61,8 +66,14 @@ final class Schemas {
                                                 ? member.getName()
                                                 : ""))
                 .withCustomDefinitionProvider(Schemas::inlineMap)
+                .withTypeAttributeOverride(Schemas::addMessages)
                 .withDefinitionNamingStrategy((key, context) -> register(key.getType()));
         config.forFields()
+                .withTargetTypeOverridesResolver(
+                        field ->
+                                field.getAnnotation(EnglishInJson.class) == null
+                                        ? null
+                                        : List.of(field.getContext().resolve(String.class)))
                 .withIgnoreCheck(field -> property(field).isEmpty())
                 .withPropertyNameOverrideResolver(this::jsonName)
                 .withNullableCheck(Schemas::isNullable)
@@ -169,5 +180,22 @@ final class Schemas {
         String prefix = name(outer).replaceFirst("View$", "");
         boolean needsContext = outer.isRecord() || own.matches("[A-Z][a-z]+");
         return needsContext && !own.startsWith(prefix) ? prefix + own : own;
+    }
+
+    /** Each English sentence has its code and arguments beside it. */
+    private static void addMessages(
+            ObjectNode schema, TypeScope scope, SchemaGenerationContext context) {
+        if (schema.get("properties") instanceof ObjectNode properties
+                && scope.getType().getErasedType().isRecord()) {
+            for (RecordComponent component :
+                    scope.getType().getErasedType().getRecordComponents()) {
+                if (component.isAnnotationPresent(EnglishInJson.class)) {
+                    properties.set(
+                            component.getName() + EnglishInJson.SUFFIX,
+                            context.createDefinitionReference(
+                                    context.getTypeContext().resolve(Phrase.class)));
+                }
+            }
+        }
     }
 }

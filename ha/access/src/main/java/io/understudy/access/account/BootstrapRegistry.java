@@ -69,7 +69,7 @@ public final class BootstrapRegistry {
         } catch (IOException e) {
             throw new RefusedException(
                     ErrorCode.REFUSED,
-                    Phrase.of("file-not-written", file, e.getMessage()),
+                    Phrase.of("file-not-written", file, e),
                     Phrase.of("make-room"));
         }
         registry = next;

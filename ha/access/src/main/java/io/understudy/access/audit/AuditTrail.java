@@ -87,8 +87,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
         try {
             files.check();
         } catch (IOException e) {
-            throw new RefusedException(
-                    ErrorCode.NO_AUDIT, Phrase.of("no-record-can-be", e.getMessage()));
+            throw new RefusedException(ErrorCode.NO_AUDIT, Phrase.of("no-record-can-be", e));
         }
     }
 

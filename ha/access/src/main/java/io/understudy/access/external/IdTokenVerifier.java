@@ -83,10 +83,9 @@ record IdTokenVerifier(ProviderSettings settings, PendingLogin login, boolean en
                             .validate(SignedJWT.parse(token), new Nonce(login.nonce()))
                             .toJSONObject());
         } catch (BadJWTException e) {
-            throw OidcErrors.rejected(
-                    Phrase.of("and-said", Phrase.of("provider-others"), e.getMessage()));
+            throw OidcErrors.rejected(Phrase.of("and-said", Phrase.of("provider-others"), e));
         } catch (ParseException | BadJOSEException | JOSEException e) {
-            throw OidcErrors.rejected(Phrase.of("provider-unsigned", e.getMessage()));
+            throw OidcErrors.rejected(Phrase.of("provider-unsigned", e));
         }
     }
 

@@ -14,7 +14,6 @@ import io.understudy.ldap.LdapServer;
 import io.understudy.ldap.LdapSession;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +133,7 @@ public final class LdapAuthenticator {
         return switch (failure.kind()) {
             case TIMEOUT -> Phrase.of("heard.no-answer", SERVER_TIMEOUT.toSeconds());
             case START_TLS_REFUSED -> Phrase.of("heard.no-start-tls");
-            case OTHER -> LegacyMessages.parse(failure.message());
+            case OTHER -> Phrase.plain(failure.message());
         };
     }
 
@@ -168,7 +167,7 @@ public final class LdapAuthenticator {
             }
         } catch (LDAPException notAFilter) {
             throw invalid(
-                    Phrase.of("filter-unreadable", notAFilter.getMessage()),
+                    Phrase.of("filter-unreadable", notAFilter),
                     Phrase.of("write-one-like", DirectorySettings.USUAL_FILTER));
         }
         List<String> names = new ArrayList<>(settings.groups().all());

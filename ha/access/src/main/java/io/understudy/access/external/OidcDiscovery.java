@@ -71,7 +71,7 @@ record OidcDiscovery(OIDCProviderMetadata metadata, String graphHost, long clock
         try {
             return OIDCProviderMetadata.parse(used.toString());
         } catch (ParseException e) {
-            throw OidcErrors.unavailable(settings, Phrase.plain(e.getMessage()));
+            throw OidcErrors.unavailable(settings, Phrase.cause(e));
         }
     }
 

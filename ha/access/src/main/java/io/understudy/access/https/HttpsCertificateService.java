@@ -92,7 +92,7 @@ final class HttpsCertificateService implements Certificates {
                                 look.run();
                                 return new Done(true);
                             } catch (IOException e) {
-                                throw new PeerRefusal(e.getMessage());
+                                throw new PeerRefusal(Phrase.cause(e));
                             }
                         });
     }

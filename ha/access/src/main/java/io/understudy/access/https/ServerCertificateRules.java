@@ -52,7 +52,7 @@ final class ServerCertificateRules {
             Optional<Phrase> usage = usageProblem(own);
             return usage.isPresent() ? usage : chainProblem(chain, now);
         } catch (GeneralSecurityException invalid) {
-            return Optional.of(Phrase.of("certificate-chain-invalid", invalid.getMessage()));
+            return Optional.of(Phrase.of("certificate-chain-invalid", invalid));
         }
     }
 

@@ -10,6 +10,7 @@ import io.understudy.alerts.rule.NotificationRules;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
+import io.understudy.text.Phrase;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -277,7 +278,7 @@ final class AlertDispatcher {
 
     private void ended(
             int begun, AlertDestination to, DueNotifications due, DeliveryPool.Result result) {
-        String problem = result.problem();
+        Phrase problem = result.problem();
         busy.remove(to.name());
         if (begun != generation) {
             return;

@@ -137,7 +137,7 @@ public final class AlertRuntime implements AutoCloseable {
         }
 
         @Override
-        public void tell(boolean warning, String code, Map<String, String> details) {
+        public void tell(boolean warning, String code, Map<String, ?> details) {
             node.tell(Optional.empty(), warning ? "WARNING" : "INFO", code, details);
         }
     }

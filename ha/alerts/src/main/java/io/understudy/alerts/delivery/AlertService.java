@@ -51,7 +51,7 @@ final class AlertService implements Alerts {
     private final AlertSettingsRepository kept;
     private final AlertDispatcher dispatcher;
     private final DeliveryPool deliveries;
-    private final Supplier<Optional<String>> agentProblem;
+    private final Supplier<Optional<Phrase>> agentProblem;
     private final Function<AlertSettings, NotificationText.Context> textContext;
     private final Semaphore trials = new Semaphore(TRIALS);
 
@@ -60,7 +60,7 @@ final class AlertService implements Alerts {
             AlertSettingsRepository kept,
             AlertDispatcher dispatcher,
             DeliveryPool deliveries,
-            Supplier<Optional<String>> agentProblem,
+            Supplier<Optional<Phrase>> agentProblem,
             Function<AlertSettings, NotificationText.Context> textContext) {
         this.node = node;
         this.kept = kept;
@@ -198,7 +198,7 @@ final class AlertService implements Alerts {
     }
 
     private static Trial failed(String from, Phrase why) {
-        return new Trial(from, false, 0, why.toString());
+        return new Trial(from, false, 0, why);
     }
 
     private Trial fromHere(AlertSettings settings, AlertDestination to, String by) {
@@ -212,7 +212,7 @@ final class AlertService implements Alerts {
                     NotificationText.of(
                             NotificationText.trial(to.name(), by, time),
                             textContext.apply(settings));
-            String problem = deliveries.deliver(to, List.of(text), taken -> {}).problem();
+            Phrase problem = deliveries.deliver(to, List.of(text), taken -> {}).problem();
             long millis = TimeUnit.NANOSECONDS.toMillis(node.nanos().getAsLong() - begun);
             return new Trial(self(), problem == null, millis, problem);
         } finally {

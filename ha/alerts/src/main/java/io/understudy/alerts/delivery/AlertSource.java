@@ -22,5 +22,5 @@ interface AlertSource {
     Map<NodeName, Boolean> others();
 
     /** Writes a warning or an informational event. */
-    void tell(boolean warning, String code, Map<String, String> details);
+    void tell(boolean warning, String code, Map<String, ?> details);
 }

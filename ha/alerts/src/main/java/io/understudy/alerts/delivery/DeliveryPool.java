@@ -49,12 +49,12 @@ final class DeliveryPool {
     /**
      * The result of a delivery.
      *
-     * @param problem the error in English; null on success
+     * @param problem the error; null on success
      * @param pause the retry delay that the destination requested, or zero
      */
-    record Result(String problem, Duration pause) {
+    record Result(Phrase problem, Duration pause) {
 
-        private static Result of(String problem) {
+        private static Result of(Phrase problem) {
             return new Result(problem, Duration.ZERO);
         }
     }
@@ -92,7 +92,7 @@ final class DeliveryPool {
             (again ? retries : firstAttempts)
                     .execute(() -> ended.accept(deliver(to, notices, taken)));
         } catch (RejectedExecutionException full) {
-            ended.accept(Result.of(Phrase.of("heard.busy-destinations").toString()));
+            ended.accept(Result.of(Phrase.of("heard.busy-destinations")));
         }
     }
 
@@ -103,12 +103,12 @@ final class DeliveryPool {
             senders.get(to.channel()).send(to, notices, taken);
             return Result.of(null);
         } catch (RetryLaterException e) {
-            return new Result(e.getMessage(), e.pause());
+            return new Result(Phrase.cause(e), e.pause());
         } catch (IOException | RuntimeException e) {
-            return Result.of(SingleLine.of(to.redact(Trouble.of(e).toString())));
+            return Result.of(Trouble.describe(e).mapTexts(text -> SingleLine.of(to.redact(text))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Result.of(Phrase.of("heard.node-stopped").toString());
+            return Result.of(Phrase.of("heard.node-stopped"));
         }
     }
 }

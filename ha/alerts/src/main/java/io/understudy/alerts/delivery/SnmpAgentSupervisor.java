@@ -3,6 +3,7 @@ package io.understudy.alerts.delivery;
 import io.understudy.alerts.config.AlertSettings.AgentSettings;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.view.ClusterView;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.NavigableMap;
@@ -31,8 +32,8 @@ final class SnmpAgentSupervisor implements AutoCloseable {
     private Optional<AgentSettings> settings = Optional.empty();
     private Optional<SnmpAgent> agent = Optional.empty();
     private long tried;
-    private String logged = "";
-    private volatile String problem;
+    private Phrase logged;
+    private volatile Phrase problem;
     private NavigableMap<OID, Variable> objects;
     private long madeAt;
 
@@ -45,7 +46,7 @@ final class SnmpAgentSupervisor implements AutoCloseable {
     }
 
     /** Returns why the agent failed to start; empty if it runs or is disabled. Thread-safe. */
-    Optional<String> problem() {
+    Optional<Phrase> problem() {
         return Optional.ofNullable(problem);
     }
 
@@ -65,9 +66,9 @@ final class SnmpAgentSupervisor implements AutoCloseable {
     private void open(AgentSettings wanted) {
         try {
             agent = Optional.of(new SnmpAgent(engine, wanted, address, this::objects));
-            logged = "";
+            logged = null;
         } catch (IOException e) {
-            String why = Trouble.of(e).toString();
+            Phrase why = Trouble.describe(e);
             problem = why;
             if (why.equals(logged)) {
                 return;

@@ -7,6 +7,7 @@ import io.understudy.alerts.rule.Notification;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.core.view.EventView;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -52,7 +53,7 @@ final class SnmpSender implements NotificationSender {
             long end = System.nanoTime() + LIMIT.toNanos();
             for (NotificationText notice : notices) {
                 if (System.nanoTime() - end > 0) {
-                    throw new IOException(Phrase.of("heard.slow-informs").toString());
+                    throw new PhrasedIOException(Phrase.of("heard.slow-informs"));
                 }
                 PDU pdu = access.version() == Version.V2C ? new PDU() : new ScopedPDU();
                 pdu.setType(to.confirmed() ? PDU.INFORM : PDU.NOTIFICATION);
@@ -97,16 +98,15 @@ final class SnmpSender implements NotificationSender {
         if (response == null) {
             throw answer != null && answer.getError() != null
                     ? new IOException(answer.getError().getMessage(), answer.getError())
-                    : new IOException(Phrase.of("heard.no-inform").toString());
+                    : new PhrasedIOException(Phrase.of("heard.no-inform"));
         }
         if (response.getType() == PDU.REPORT) {
-            throw new IOException(
-                    Phrase.of("heard.snmp-user", access.user(), response.getVariableBindings())
-                            .toString());
+            throw new PhrasedIOException(
+                    Phrase.of("heard.snmp-user", access.user(), response.getVariableBindings()));
         }
         if (response.getErrorStatus() != PDU.noError) {
-            throw new IOException(
-                    Phrase.of("heard.snmp-error", response.getErrorStatusText()).toString());
+            throw new PhrasedIOException(
+                    Phrase.of("heard.snmp-error", response.getErrorStatusText()));
         }
     }
 

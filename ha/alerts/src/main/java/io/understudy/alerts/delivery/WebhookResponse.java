@@ -6,6 +6,7 @@ import io.understudy.alerts.config.AlertDestination;
 import io.understudy.alerts.config.WebhookFormat;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import io.understudy.text.SingleLine;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
@@ -90,8 +91,8 @@ final class WebhookResponse {
                                         code.filter(RATE_LIMIT_CODES::contains)
                                                 .map(c -> RATE_LIMIT_PAUSE));
         throw pause.isPresent()
-                ? new RetryLaterException(problem.toString(), pause.get())
-                : new IOException(problem.toString());
+                ? new RetryLaterException(problem, pause.get())
+                : new PhrasedIOException(problem);
     }
 
     private static String orDash(String reason) {

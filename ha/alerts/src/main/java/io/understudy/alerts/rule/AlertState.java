@@ -1,6 +1,7 @@
 package io.understudy.alerts.rule;
 
 import io.understudy.alerts.config.AlertDestination;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ public record AlertState(
     }
 
     /** Returns the state after a failed delivery, with the requested retry delay or zero. */
-    public AlertState failed(String destination, String why, Instant now, Duration pause) {
+    public AlertState failed(String destination, Phrase why, Instant now, Duration pause) {
         return on(destination, progress -> progress.failed(why, now, pause));
     }
 

@@ -1,5 +1,7 @@
 package io.understudy.alerts.rule;
 
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -21,7 +23,7 @@ public record DeliveryState(
         Instant reached,
         Instant tried,
         int failures,
-        String problem,
+        @EnglishInJson Phrase problem,
         long lost,
         Instant retryAt) {
 
@@ -43,7 +45,7 @@ public record DeliveryState(
                 null);
     }
 
-    DeliveryState failed(String why, Instant now, Duration pause) {
+    DeliveryState failed(Phrase why, Instant now, Duration pause) {
         Instant until = pause.isZero() ? null : now.plus(pause);
         return new DeliveryState(event, notice, reached, now, failures + 1, why, lost, until);
     }

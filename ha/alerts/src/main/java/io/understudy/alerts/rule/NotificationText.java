@@ -89,7 +89,7 @@ public record NotificationText(
 
     /** Falls back to English for a key that only a newer node knows. */
     private static String sentence(Sentence said, Messages words) {
-        return words.has(said.key()) ? words.text(said.key(), said.values()) : said.text();
+        return words.has(said.key()) ? words.text(said.key(), said.arguments()) : said.text();
     }
 
     private static String event(Alert alert, Messages words) {
@@ -101,7 +101,7 @@ public record NotificationText(
                 ? words.event(
                         event.code(),
                         Optional.ofNullable(event.instance()).map(InstanceName::of),
-                        event.details())
+                        event.values())
                 : event.message();
     }
 

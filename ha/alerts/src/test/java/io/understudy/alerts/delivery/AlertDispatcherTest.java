@@ -17,6 +17,7 @@ import io.understudy.core.state.Gravity;
 import io.understudy.core.view.EventView;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.Headline;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -109,7 +110,7 @@ class AlertDispatcherTest {
         }
 
         @Override
-        public void tell(boolean warning, String code, Map<String, String> details) {
+        public void tell(boolean warning, String code, Map<String, ?> details) {
             happen(code);
         }
 
@@ -120,7 +121,7 @@ class AlertDispatcherTest {
                 Consumer<NotificationText> taken)
                 throws IOException {
             if (requestedPause != null) {
-                throw new RetryLaterException("too fast", requestedPause);
+                throw new RetryLaterException(Phrase.plain("too fast"), requestedPause);
             }
             if (refuses) {
                 throw new IOException("no");

@@ -213,7 +213,7 @@ class WebhookFormatsTest {
             String format, int code, String body, String reason) {
         status = code;
         answer = body;
-        String problem = send(format).problem();
+        String problem = send(format).problem().toString();
         assertNotNull(problem);
         assertTrue(problem.contains(reason), problem);
         assertEquals(List.of(), taken);
@@ -231,7 +231,7 @@ class WebhookFormatsTest {
     void secretsThatTheServerRepeatsAreNotReported() {
         status = 404;
         answer = "Cannot POST " + PATH + "\nno token 0123456789abcdef or " + SECRET;
-        String problem = send("auto").problem();
+        String problem = send("auto").problem().toString();
         assertTrue(problem.contains("404") && problem.contains("Cannot POST"), problem);
         assertFalse(problem.matches("(?s).*(0123|SEC|\n).*"), problem);
     }

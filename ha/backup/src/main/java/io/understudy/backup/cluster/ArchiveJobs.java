@@ -279,7 +279,7 @@ public final class ArchiveJobs {
                         Optional.empty(),
                         "WARNING",
                         "CLUSTER_BACKUP_FAILED",
-                        Map.of("node", result.node(), "why", result.error().toString()));
+                        Map.of("node", result.node(), "why", result.error()));
             }
         }
         runs.note(run);

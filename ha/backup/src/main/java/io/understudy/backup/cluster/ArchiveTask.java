@@ -108,7 +108,7 @@ public final class ArchiveTask {
                     .backupVerified(
                             Optional.empty(),
                             archive(),
-                            Optional.of(BackupException.of(e).phrase().toString()));
+                            Optional.of(BackupException.of(e).phrase()));
             throw e;
         }
     }

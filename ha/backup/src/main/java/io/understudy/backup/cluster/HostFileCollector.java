@@ -14,6 +14,8 @@ import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.service.Probe;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -235,7 +237,7 @@ final class HostFileCollector {
                 || size > MAX_FILE_BYTES
                 || bytes + size > MAX_TOTAL_BYTES
                 || files.size() >= MAX_FILES) {
-            throw new IOException(file + " is too large, or not a regular file");
+            throw new PhrasedIOException(Phrase.of("backup.not-a-small-file", file));
         }
         bytes += size;
         PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);

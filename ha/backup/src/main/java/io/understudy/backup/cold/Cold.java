@@ -6,13 +6,15 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.text.Phrase;
+import io.understudy.text.Phrased;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A cold database with what the configuration in force says around it. */
-record Cold(InstanceConfiguration of, CopyPlan plan, ColdDatabase database) {
+record Cold(InstanceConfiguration of, CopyPlan plan, ColdDatabase database) implements Phrased {
 
     /** Returns all of an instance that has some. */
     static List<Cold> all(InstanceConfiguration instance) {
@@ -40,8 +42,8 @@ record Cold(InstanceConfiguration of, CopyPlan plan, ColdDatabase database) {
     }
 
     /** Writes an event of it; {@code details} are beside its name and the node's. */
-    void tell(NodeAccess node, String severity, String code, Map<String, String> details) {
-        Map<String, String> all = new HashMap<>(details);
+    void tell(NodeAccess node, String severity, String code, Map<String, ?> details) {
+        Map<String, Object> all = new HashMap<>(details);
         all.put("node", node.node().name().value());
         all.put("database", name());
         node.tell(Optional.of(instance()), severity, code, all);
@@ -50,6 +52,11 @@ record Cold(InstanceConfiguration of, CopyPlan plan, ColdDatabase database) {
     /** For messages. */
     @Override
     public String toString() {
-        return "database " + name() + " of " + instance();
+        return phrase().toString();
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("backup.database-of", name(), instance());
     }
 }

@@ -171,7 +171,7 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
         } catch (IOException e) {
             throw new RefusedException(
                     ErrorCode.INTERNAL_ERROR,
-                    Phrase.of("run-cannot-be-written", e.getMessage()),
+                    Phrase.of("run-cannot-be-written", e),
                     Phrase.of("look-at-data-directorys"));
         }
         return run.view();

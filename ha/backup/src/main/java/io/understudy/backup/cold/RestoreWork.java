@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
  * Loads sets beside live databases, checks them, and puts them in their place. What is live stays
@@ -45,6 +44,8 @@ final class RestoreWork {
 
     /** So much is told of what a restored database lacks, or of clients that were ended. */
     private static final int MOST_TOLD = 1000;
+
+    private static final int MOST_LACKS = 20;
 
     /** So many tables are named whose rows were not all restored. */
     private static final int MOST_SHOWN = 3;
@@ -173,8 +174,9 @@ final class RestoreWork {
             Manifest manifest = content.finish();
             load.finish();
             if (!load.lacks().isEmpty()) {
-                String what = told(load.lacks());
-                Map<String, String> details = Map.of("set", manifest.id().text(), "what", what);
+                Phrase what =
+                        Phrase.list(load.lacks().stream().limit(MOST_LACKS).toList()).orElseThrow();
+                Map<String, ?> details = Map.of("set", manifest.id().text(), "what", what);
                 cold.tell(node, "WARNING", "COPY_LACKS", details);
             }
             return manifest;
@@ -218,21 +220,28 @@ final class RestoreWork {
     }
 
     /** Returns what two counts of a database's rows differ in, for people. */
-    static String differences(Map<String, Long> said, Map<String, Long> found) {
+    static Phrase differences(Map<String, Long> said, Map<String, Long> found) {
         TreeSet<String> tables = new TreeSet<>(said.keySet());
         tables.addAll(found.keySet());
         tables.removeIf(table -> Objects.equals(said.get(table), found.get(table)));
-        String shown =
+        Phrase shown =
                 tables.stream()
                         .limit(MOST_SHOWN)
-                        .map(t -> t + " has " + count(found, t) + " of " + count(said, t))
-                        .collect(Collectors.joining(", "));
+                        .map(
+                                t ->
+                                        Phrase.of(
+                                                "backup.rows-differ",
+                                                t,
+                                                count(found, t),
+                                                count(said, t)))
+                        .reduce((first, second) -> Phrase.of("joined.comma", first, second))
+                        .orElse(Phrase.plain(""));
         int more = tables.size() - MOST_SHOWN;
-        return more > 0 ? shown + " and " + more + " more" : shown;
+        return more > 0 ? Phrase.of("backup.and-more", shown, more) : shown;
     }
 
     private static Object count(Map<String, Long> rows, String table) {
-        return rows.containsKey(table) ? rows.get(table) : "nothing";
+        return rows.containsKey(table) ? rows.get(table) : Phrase.of("backup.no-rows");
     }
 
     /** Puts what was loaded and checked in the place of the live database. */
@@ -323,7 +332,7 @@ final class RestoreWork {
         node.backupVerified(
                 Optional.of(cold.instance()),
                 cold.name() + " " + id.text(),
-                Optional.ofNullable(problem).map(Phrase::toString));
+                Optional.ofNullable(problem));
         folder.drilled(cold.instance(), cold.name(), id, drill);
     }
 }

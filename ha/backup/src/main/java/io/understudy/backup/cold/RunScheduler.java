@@ -265,8 +265,7 @@ public final class RunScheduler {
                             ? "COPY_DRILL_FAILED"
                             : e instanceof BackupRefusedException ? "COPY_REFUSED" : "COPY_FAILED";
             part.failed(failure);
-            Map<String, String> details =
-                    Map.of("set", part.set().orElse("-"), "why", failure.cause().toString());
+            Map<String, ?> details = Map.of("set", part.set().orElse("-"), "why", failure.cause());
             // A backup that is retried and fails as before is reported once.
             if (!details.equals(told.put(cold.toString(), details))) {
                 cold.tell(node, "ALARM", code, details);

@@ -115,7 +115,7 @@ final class Sending implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new TransferException(
                     TransferException.Kind.UNREACHABLE,
-                    Phrase.plain(String.valueOf(e.getCause().getMessage())),
+                    Phrase.cause(e),
                     Phrase.of("heard.do-node-up"),
                     e);
         }

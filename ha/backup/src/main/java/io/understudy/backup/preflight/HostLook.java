@@ -15,6 +15,7 @@ import io.understudy.storage.StorageEngine;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.EngineException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,13 +113,13 @@ final class HostLook implements AutoCloseable {
                             .toList();
             return new Database(database.name(), engine, null, fit);
         } catch (EngineException e) {
-            return silent(database, programs, sentence(e.getMessage()) + " " + e.next());
+            return silent(database, programs, e.failure().whole());
         }
     }
 
     /** Returns what is known of a database whose engine does not answer. */
     private static Database silent(
-            ColdDatabase database, Map<String, List<Program>> programs, String why) {
+            ColdDatabase database, Map<String, List<Program>> programs, Phrase why) {
         List<Program> newest =
                 programsOf(database).names().stream()
                         .map(name -> programs.get(name).get(0))
@@ -126,16 +127,12 @@ final class HostLook implements AutoCloseable {
         return new Database(database.name(), null, why, newest);
     }
 
-    private static String sentence(String text) {
-        return text.endsWith(".") ? text : text + ".";
-    }
-
     /**
      * Waits for what is looked for.
      *
      * @param otherwise makes the result of why there is none
      */
-    private <T> T result(Future<T> look, long end, Function<String, T> otherwise)
+    private <T> T result(Future<T> look, long end, Function<Phrase, T> otherwise)
             throws InterruptedException {
         try {
             long left = Math.max(0, end - access.nanos().getAsLong());
@@ -143,10 +140,10 @@ final class HostLook implements AutoCloseable {
         } catch (TimeoutException e) {
             look.cancel(true);
             threads.purge();
-            return otherwise.apply("no answer within " + limit.toMillis() + " ms");
+            return otherwise.apply(Phrase.of("backup.no-answer-within", limit.toMillis()));
         } catch (ExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "A part of the preflight failed", e);
-            return otherwise.apply(String.valueOf(e.getCause()));
+            return otherwise.apply(Phrase.cause(e));
         }
     }
 

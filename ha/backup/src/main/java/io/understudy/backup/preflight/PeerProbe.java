@@ -3,10 +3,12 @@ package io.understudy.backup.preflight;
 import io.understudy.backup.preflight.Question.Reply;
 import io.understudy.backup.preflight.Question.What;
 import io.understudy.cluster.peer.PeerEndpoint;
+import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.copy.Finding;
 import io.understudy.core.copy.LinkFacts.Port;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -97,16 +100,16 @@ final class PeerProbe {
 
     /** Connects to a port of a member, at each of its addresses until one takes it. */
     Port connect(NodeName to, int port) {
-        String refusal = "";
+        Optional<Phrase> refusal = Optional.empty();
         for (String address : access.addresses(to)) {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(address, port), (int) STEP.toMillis());
-                return new Port(port, "");
+                return new Port(port, Phrase.plain(""));
             } catch (IOException e) {
-                refusal = refusal.isEmpty() ? String.valueOf(e.getMessage()) : refusal;
+                refusal = refusal.or(() -> Optional.of(Trouble.describe(e)));
             }
         }
-        return new Port(port, refusal);
+        return new Port(port, refusal.orElse(Phrase.plain("")));
     }
 
     /**
@@ -126,7 +129,7 @@ final class PeerProbe {
                     return Finding.of(round.bitsPerSecond());
                 }
             } catch (IOException e) {
-                return Finding.none(e.getMessage());
+                return Finding.none(Phrase.cause(e));
             }
             bytes = Math.min(MOST_BYTES, 4 * bytes);
         }
@@ -168,12 +171,14 @@ final class PeerProbe {
     static <T> Finding<T> await(NodeName peer, CompletionStage<T> stage) {
         try {
             T value = stage.toCompletableFuture().get();
-            return value == null ? Finding.none(peer + " did not answer.") : Finding.of(value);
+            return value == null
+                    ? Finding.none(Phrase.of("backup.peer-silent", peer))
+                    : Finding.of(value);
         } catch (ExecutionException e) {
-            return Finding.none(String.valueOf(e.getCause().getMessage()));
+            return Finding.none(Phrase.cause(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Finding.none("This node is stopping.");
+            return Finding.none(Phrase.of("backup.node-stopping"));
         }
     }
 }

@@ -20,6 +20,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.view.PreflightView;
 import io.understudy.core.view.PreflightView.Check;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
@@ -39,9 +40,6 @@ public final class Preflight implements AutoCloseable {
 
     /** At most so many questions that take seconds are answered at a time. */
     private static final int AT_A_TIME = 2;
-
-    private static final String UNKNOWN =
-            "%s has no cold databases of %s; it may not have the newest configuration yet.";
 
     private final NodeAccess access;
     private final NodeName self;
@@ -139,7 +137,7 @@ public final class Preflight implements AutoCloseable {
             return new Side(self.value(), Finding.of(host.facts(plan)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Side(self.value(), Finding.none("This node is stopping."));
+            return new Side(self.value(), Finding.none(Phrase.of("backup.node-stopping")));
         }
     }
 
@@ -171,8 +169,7 @@ public final class Preflight implements AutoCloseable {
         }
         // Threads that answer members also answer for leases: these questions never take them all.
         if (!busy.tryAcquire()) {
-            throw new PeerRefusal(
-                    self + " is busy with other preflight checks; try again in a minute.");
+            throw new PeerRefusal(Phrase.of("backup.preflight-busy", self));
         }
         try {
             return answer(request.from(), question);
@@ -206,7 +203,10 @@ public final class Preflight implements AutoCloseable {
                 .filter(i -> i.name().equals(instance))
                 .findFirst()
                 .flatMap(InstanceConfiguration::copies)
-                .orElseThrow(() -> new PeerRefusal(UNKNOWN.formatted(self, instance)));
+                .orElseThrow(
+                        () ->
+                                new PeerRefusal(
+                                        Phrase.of("backup.peer-lacks-instance", self, instance)));
     }
 
     /** Ends the threads; whatever still looks is interrupted. */

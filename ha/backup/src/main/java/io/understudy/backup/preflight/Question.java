@@ -2,6 +2,8 @@ package io.understudy.backup.preflight;
 
 import io.understudy.core.copy.HostFacts;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 
 /**
  * On the wire: what a node wants to know of the other.
@@ -31,5 +33,6 @@ record Question(What what, InstanceName instance, int port) {
      * @param refusal why there was no connection; empty if there was one
      * @param bitsPerSecond how fast it received
      */
-    record Reply(long wallMillis, HostFacts facts, String refusal, Long bitsPerSecond) {}
+    record Reply(
+            long wallMillis, HostFacts facts, @EnglishInJson Phrase refusal, Long bitsPerSecond) {}
 }

@@ -16,6 +16,7 @@ import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.storage.snapshot.Snapshots;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,13 +57,11 @@ final class SchemaTrial implements AutoCloseable {
     /** The first byte of what is given: a schema, or why there is none. */
     private static final int SCHEMA = 'S';
 
+    /** Release f481223b sends this and an English sentence instead of failing the stream. */
     private static final int PROBLEM = 'P';
 
     /** A schema of ten thousand tables has some 10 MB. */
     private static final int MOST_BYTES = 64 * 1024 * 1024;
-
-    private static final String UNKNOWN =
-            "%s has no database %s of %s; it may not have the newest configuration yet.";
 
     private final NodeAccess access;
     private final EngineSource source;
@@ -79,7 +78,8 @@ final class SchemaTrial implements AutoCloseable {
 
     private Outcome answer(PeerRequest<Wish> request) throws Exception {
         Wish wish = request.body();
-        return new Outcome(problems(request.from(), wish.instance(), wish.databases()));
+        Map<String, Phrase> found = problems(request.from(), wish.instance(), wish.databases());
+        return new Outcome(Phrase.english(found), found);
     }
 
     /** On the wire: which databases are to be tried. */
@@ -89,7 +89,22 @@ final class SchemaTrial implements AutoCloseable {
     private record Wanted(InstanceName instance, String database) {}
 
     /** On the wire: by database, what went wrong; empty text: nothing. */
-    private record Outcome(Map<String, String> problems) {}
+    private record Outcome(Map<String, String> problems, Map<String, Phrase> messages) {
+
+        /** A released version sends only English. */
+        Map<String, Phrase> coded() {
+            Map<String, Phrase> all = new LinkedHashMap<>();
+            Phrase.merged(problems, messages == null ? Map.of() : messages)
+                    .forEach(
+                            (database, why) ->
+                                    all.put(
+                                            database,
+                                            why instanceof Phrase phrase
+                                                    ? phrase
+                                                    : Phrase.plain(why.toString())));
+            return all;
+        }
+    }
 
     /**
      * Has the standby try the databases of an instance.
@@ -99,31 +114,31 @@ final class SchemaTrial implements AutoCloseable {
      * @return by database what went wrong, with what to do; empty text: nothing. One for which
      *     there was no time is missing
      */
-    Finding<Map<String, String>> of(
+    Finding<Map<String, Phrase>> of(
             InstanceName instance, List<String> databases, NodeName from, NodeName standby) {
         if (standby.equals(access.node().name())) {
             try {
                 return Finding.of(problems(from, instance, databases));
             } catch (PeerRefusal e) {
-                return Finding.none(e.getMessage());
+                return Finding.none(Phrase.cause(e));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return Finding.none("This node is stopping.");
+                return Finding.none(Phrase.of("backup.node-stopping"));
             }
         }
         Duration limit = LIMIT.plusSeconds(2);
         Wish wish = new Wish(instance, databases);
         CompletionStage<Outcome> asked = access.client().call(standby, TRY, wish, limit);
-        return PeerProbe.await(standby, asked).map(Outcome::problems);
+        return PeerProbe.await(standby, asked).map(Outcome::coded);
     }
 
-    private Map<String, String> problems(NodeName from, InstanceName instance, List<String> names)
+    private Map<String, Phrase> problems(NodeName from, InstanceName instance, List<String> names)
             throws PeerRefusal, InterruptedException {
         long end = access.nanos().getAsLong() + LIMIT.toNanos();
-        Map<String, String> problems = new LinkedHashMap<>();
+        Map<String, Phrase> problems = new LinkedHashMap<>();
         for (String name : names) {
             ColdDatabase database = database(instance, name);
-            Future<String> trial = thread.submit(() -> problem(from, instance, database));
+            Future<Phrase> trial = thread.submit(() -> problem(from, instance, database));
             try {
                 long left = Math.max(0, end - access.nanos().getAsLong());
                 problems.put(name, trial.get(left, TimeUnit.NANOSECONDS));
@@ -132,7 +147,7 @@ final class SchemaTrial implements AutoCloseable {
                 return problems;
             } catch (ExecutionException e) {
                 LOG.log(System.Logger.Level.WARNING, "the trial of " + name + " ended", e);
-                problems.put(name, String.valueOf(e.getCause()));
+                problems.put(name, Phrase.cause(e));
             }
         }
         return problems;
@@ -148,25 +163,33 @@ final class SchemaTrial implements AutoCloseable {
                 .orElseThrow(
                         () ->
                                 new PeerRefusal(
-                                        UNKNOWN.formatted(access.node().name(), name, instance)));
+                                        Phrase.of(
+                                                "backup.peer-lacks-database",
+                                                access.node().name(),
+                                                name,
+                                                instance)));
     }
 
-    private String problem(NodeName from, InstanceName instance, ColdDatabase database) {
+    private Phrase problem(NodeName from, InstanceName instance, ColdDatabase database) {
         Wanted wanted = new Wanted(instance, database.name());
         try (InputStream in = access.client().open(from, OUTLINE, wanted, LIMIT)) {
             int kind = in.read();
             if (kind == PROBLEM) {
-                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                return Phrase.plain(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
             if (kind != SCHEMA) {
-                return from + " returned no schema for " + database.name() + ".";
+                return Phrase.of("backup.no-schema", from, database.name());
             }
             take(database, in);
-            return "";
+            return Phrase.plain("");
         } catch (EngineException e) {
-            return told(e);
+            return e.failure().whole();
         } catch (IOException e) {
-            return from + " was interrupted while sending the schema: " + e.getMessage();
+            Phrase why = Phrase.cause(e);
+            return why.key().equals("peer.stream-failed")
+                            && why.values().get(1) instanceof Phrase there
+                    ? there
+                    : Phrase.of("backup.schema-interrupted", from, why);
         }
     }
 
@@ -206,16 +229,9 @@ final class SchemaTrial implements AutoCloseable {
             dump.finish();
             schema.write(content);
         } catch (EngineException e) {
-            schema.reset();
-            schema.write(PROBLEM);
-            schema.write(told(e).getBytes(StandardCharsets.UTF_8));
+            throw new PhrasedException(e.failure().whole(), e);
         }
         schema.writeTo(out);
-    }
-
-    private static String told(EngineException e) {
-        String message = e.getMessage();
-        return message + (message.endsWith(".") ? " " : ". ") + e.next();
     }
 
     /** Interrupts a trial that is under way. */

@@ -1,6 +1,8 @@
 package io.understudy.backup.set;
 
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.IntConsumer;
@@ -83,7 +85,7 @@ final class Flusher implements AutoCloseable {
             notifyAll();
         }
         if (!hasEnded(thread, END_LIMIT)) {
-            throw new IOException("the disk does not take the blocks of a set");
+            throw new PhrasedIOException(Phrase.of("backup.disk-stalled"));
         }
     }
 

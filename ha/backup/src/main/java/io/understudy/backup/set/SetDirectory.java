@@ -7,6 +7,7 @@ import io.understudy.core.view.CopySetView;
 import io.understudy.os.files.DurableFile;
 import io.understudy.storage.snapshot.DatabaseFileName;
 import io.understudy.text.Phrase;
+import io.understudy.text.Phrased;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -26,7 +27,8 @@ import java.util.Optional;
  *
  * @param path made of names that were checked
  */
-record SetDirectory(Path path, InstanceName instance, String database, SetId id) {
+record SetDirectory(Path path, InstanceName instance, String database, SetId id)
+        implements Phrased {
 
     /**
      * The beginning of a set, which stands there until it is sealed.
@@ -176,7 +178,7 @@ record SetDirectory(Path path, InstanceName instance, String database, SetId id)
 
     private <T> T parse(String name, SetSeal seal, byte[] sealed, Class<T> type)
             throws SetException {
-        String what = "The file " + name + " of " + this;
+        Phrase what = Phrase.of("backup.file-of-set", name, this);
         byte[] text = seal.open(name, sealed, what);
         try {
             return PeerJson.read(text, type);
@@ -210,6 +212,11 @@ record SetDirectory(Path path, InstanceName instance, String database, SetId id)
 
     @Override
     public String toString() {
-        return Phrase.of("heard.copy-set", id, database, instance).toString();
+        return phrase().toString();
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("heard.copy-set", id, database, instance);
     }
 }

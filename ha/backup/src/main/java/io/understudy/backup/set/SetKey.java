@@ -51,7 +51,7 @@ public final class SetKey {
         } catch (SetException e) {
             throw e;
         } catch (IOException e) {
-            throw unusable(file, Phrase.of("heard.copy-key-unread", file, e.getMessage()), e);
+            throw unusable(file, Phrase.of("heard.copy-key-unread", file, e), e);
         }
     }
 

@@ -60,7 +60,7 @@ public final class SetSeal {
      * @param kind what it was sealed as: one kind never passes for another
      * @param what names the object in messages
      */
-    byte[] open(String kind, byte[] sealed, String what) throws SetException {
+    byte[] open(String kind, byte[] sealed, Phrase what) throws SetException {
         int end = 0;
         while (end < sealed.length && end < LONGEST_HEAD && sealed[end] != '\n') {
             end++;
@@ -89,7 +89,7 @@ public final class SetSeal {
         return text;
     }
 
-    private static SetException altered(String what) {
+    private static SetException altered(Phrase what) {
         return new SetException(
                 Kind.ALTERED,
                 Phrase.of("heard.copy-altered", what),

@@ -3,6 +3,7 @@ package io.understudy.backup.set;
 import io.understudy.backup.set.SetException.Kind;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,7 +96,7 @@ public final class SetWriter implements Closeable {
         } catch (IOException e) {
             failure = e;
         } catch (RuntimeException e) {
-            failure = new IOException("A block of " + set + " cannot be made", e);
+            failure = new PhrasedIOException(Phrase.of("backup.block-not-made", set), e);
         }
     }
 

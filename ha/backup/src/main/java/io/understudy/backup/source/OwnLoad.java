@@ -4,6 +4,7 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -62,22 +63,20 @@ final class OwnLoad implements LoadingDump {
                 for (CopyPart part : CopyPart.values()) {
                     ZipEntry entry = zip.getNextEntry();
                     if (entry == null || !entry.getName().equals(part.file())) {
-                        throw new IOException("it has no " + part.file() + " where that belongs");
+                        throw new PhrasedIOException(Phrase.of("backup.dump-lacks", part.file()));
                     }
                     long most = Math.min(left, part.most());
                     left -= unpack(zip, directory.resolve(part.file()), most);
                 }
                 if (zip.getNextEntry() != null) {
-                    throw new IOException("it has more in it than a dump has");
+                    throw new PhrasedIOException(Phrase.of("backup.dump-too-long"));
                 }
             }
             Files.delete(dump);
             DurableFile.syncDirectory(directory);
         } catch (IOException e) {
             throw new EngineException(
-                    Phrase.of("heard.copy-own-load", e.getMessage()),
-                    Phrase.of("heard.do-own-disk"),
-                    e);
+                    Phrase.of("heard.copy-own-load", e), Phrase.of("heard.do-own-disk"), e);
         }
     }
 
@@ -90,7 +89,8 @@ final class OwnLoad implements LoadingDump {
             while (count >= 0) {
                 size += count;
                 if (size > most) {
-                    throw new IOException(file.getFileName() + " in it is larger than it can be");
+                    throw new PhrasedIOException(
+                            Phrase.of("backup.dump-part-too-large", file.getFileName()));
                 }
                 out.write(piece, 0, count);
                 count = in.read(piece);

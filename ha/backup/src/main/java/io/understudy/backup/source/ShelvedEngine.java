@@ -119,7 +119,7 @@ abstract class ShelvedEngine implements Snapshots {
             return step.run();
         } catch (IOException e) {
             throw new EngineException(
-                    Phrase.of("heard.copy-shelf", what, e.getMessage()),
+                    Phrase.of("heard.copy-shelf", what, e),
                     Phrase.of("heard.do-data-directory"),
                     e);
         }

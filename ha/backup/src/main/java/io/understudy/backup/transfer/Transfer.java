@@ -95,8 +95,7 @@ public final class Transfer implements AutoCloseable {
                         case UNREACHABLE -> Kind.CUT;
                         case NOT_CONNECTED, FAILED -> Kind.UNREACHABLE;
                     };
-            throw new TransferException(
-                    kind, Phrase.plain(e.getMessage()), Phrase.of("heard.do-peer", peer), e);
+            throw new TransferException(kind, Phrase.cause(e), Phrase.of("heard.do-peer", peer), e);
         }
     }
 

@@ -7,8 +7,8 @@ import io.understudy.backup.set.SetOrigin;
 import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
+import io.understudy.text.EnglishInJson;
 import io.understudy.text.Phrase;
-import io.understudy.text.Sentence;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -77,7 +77,7 @@ final class TransferProtocol {
     record Beginning(SetId id, SetOrigin origin, long estimatedBytes) {}
 
     /** Why not. */
-    record Refusal(String kind, @Sentence Phrase message, @Sentence Phrase next) {}
+    record Refusal(String kind, @EnglishInJson Phrase message, @EnglishInJson Phrase next) {}
 
     int kind() throws IOException {
         return in.readUnsignedByte();

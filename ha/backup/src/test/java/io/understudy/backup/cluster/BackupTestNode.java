@@ -16,6 +16,7 @@ import io.understudy.core.timing.Timers;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.text.Phrase;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -180,7 +181,7 @@ final class BackupTestNode implements AutoCloseable {
                 out.writeByte(3);
                 out.writeLong(2);
             } catch (IOException e) {
-                throw new DatabaseException("not copied", e);
+                throw new DatabaseException(Phrase.plain("not copied"), e);
             }
         }
 

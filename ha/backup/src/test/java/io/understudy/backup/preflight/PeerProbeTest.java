@@ -46,7 +46,7 @@ class PeerProbeTest {
         long begun = System.nanoTime();
         Finding<Long> rate = new PeerProbe(alpha).receive(BETA);
         Timing.recordSince("bandwidth probe on a slow line", begun, Duration.ofSeconds(6));
-        assertTrue(rate.value().isPresent(), rate::problem);
+        assertTrue(rate.value().isPresent(), () -> String.valueOf(rate.problem()));
         assertTrue(rate.value().get() > 0 && rate.value().get() < 4_500_000, rate::toString);
     }
 
@@ -74,7 +74,7 @@ class PeerProbeTest {
                             PeerProbe.give(bytes, out);
                         });
         Finding<Long> rate = new PeerProbe(alpha).receive(BETA);
-        assertTrue(rate.value().isPresent(), rate::problem);
+        assertTrue(rate.value().isPresent(), () -> String.valueOf(rate.problem()));
         assertTrue(given.get() <= 2L * PeerProbe.MOST_BYTES, given::toString);
     }
 

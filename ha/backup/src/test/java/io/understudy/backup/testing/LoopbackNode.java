@@ -21,6 +21,7 @@ import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.storage.replica.BaseBackups;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -294,16 +295,13 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
 
     @Override
     public void backupVerified(
-            Optional<InstanceName> instance, String backup, Optional<String> problem) {
-        verifications.add(backup + ": " + problem.orElse("passed"));
+            Optional<InstanceName> instance, String backup, Optional<Phrase> problem) {
+        verifications.add(backup + ": " + problem.orElse(Phrase.plain("passed")));
     }
 
     @Override
     public void tell(
-            Optional<InstanceName> instance,
-            String severity,
-            String code,
-            Map<String, String> details) {
+            Optional<InstanceName> instance, String severity, String code, Map<String, ?> details) {
         long number = events.size() + 1;
         String about = instance.map(InstanceName::value).orElse(null);
         events.add(
@@ -314,8 +312,9 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
                         about,
                         severity,
                         code,
-                        details,
-                        code));
+                        Phrase.english(details),
+                        code,
+                        Phrase.among(details)));
     }
 
     @Override

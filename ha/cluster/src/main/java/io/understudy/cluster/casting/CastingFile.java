@@ -1,12 +1,12 @@
 package io.understudy.cluster.casting;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.understudy.cluster.membership.MembershipFile;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.casting.CastingRecord;
 import io.understudy.os.files.DurableFile;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -57,19 +57,24 @@ public final class CastingFile implements AutoCloseable {
         }
     }
 
+    /** Says whether the pair still has no witness. It is asked under the file's lock. */
+    public interface InUse {
+        boolean isInUse() throws IOException;
+    }
+
     /**
      * Gives the vote for a server that is not running, unless a witness is being added.
      *
      * @return the record that is on disk afterwards; empty if the server runs or there is none
      */
-    public static synchronized Optional<CastingRecord> give(Path data, Instant now)
+    public static synchronized Optional<CastingRecord> give(Path data, Instant now, InUse vote)
             throws IOException {
         if (!exists(data)) {
             return Optional.empty();
         }
         try (CastingFile opened = new CastingFile(data)) {
             Optional<Content> content =
-                    opened.lock.tryLock() == null || !new MembershipFile(data).usesCastingVote()
+                    opened.lock.tryLock() == null || !vote.isInUse()
                             ? Optional.empty()
                             : opened.read();
             Optional<CastingRecord> given = content.map(before -> before.record().given());
@@ -113,15 +118,15 @@ public final class CastingFile implements AutoCloseable {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        String damaged = Phrase.of("casting-record-damaged", file).toString();
+        Phrase damaged = Phrase.of("casting-record-damaged", file);
         try {
             Content content = PeerJson.read(Files.readAllBytes(file), Content.class);
             if (content == null || content.record() == null || content.since() == null) {
-                throw new IOException(damaged);
+                throw new PhrasedIOException(damaged);
             }
             return Optional.of(content);
         } catch (JsonProcessingException e) {
-            throw new IOException(damaged, e);
+            throw new PhrasedIOException(damaged, e);
         }
     }
 

@@ -219,8 +219,10 @@ final class CastingLoop {
 
     /** Answers a poll. Its record may be stale, so it only prompts a poll in return. */
     synchronized CastingStatus polled(CastingRecord theirs) throws PeerRefusal {
-        Optional<String> refusal =
-                closed ? Optional.of(node.name() + " is stopping.") : peering.suffrage().barred();
+        Optional<Phrase> refusal =
+                closed
+                        ? Optional.of(Phrase.of("peer.member-stopping", node.name()))
+                        : peering.suffrage().barred().map(Phrase::plain);
         if (refusal.isPresent()) {
             throw new PeerRefusal(refusal.get());
         }

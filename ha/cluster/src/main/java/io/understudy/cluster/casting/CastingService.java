@@ -12,6 +12,8 @@ import io.understudy.core.casting.Transition;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.PeerFacts;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +40,7 @@ public final class CastingService implements AutoCloseable {
         this.data = data;
         this.peering = peering;
         this.leases = leases;
-        String idle = "The casting vote is not running on this member.";
+        Phrase idle = Phrase.of("peer.no-casting-vote");
         peering.server()
                 .handle(
                         CastingLoop.STATUS,
@@ -49,7 +51,7 @@ public final class CastingService implements AutoCloseable {
                 .handleChannel(
                         RegisterTransfer.CHANNEL,
                         channel ->
-                                loop.orElseThrow(() -> new IOException(idle))
+                                loop.orElseThrow(() -> new PhrasedIOException(idle))
                                         .sendRegisters(channel));
         peering.heartbeat()
                 .listen(

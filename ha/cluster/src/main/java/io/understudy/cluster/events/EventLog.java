@@ -11,6 +11,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
 import io.understudy.os.threads.Loop;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -138,23 +139,31 @@ public final class EventLog implements AutoCloseable {
      * @param instance what it is about; null if about no instance
      * @param severity INFO, WARNING or ALARM
      * @param code stable code
-     * @param details named values of the message
+     * @param details named values of the message; a {@link Phrase} keeps its code unless it is cut
      * @param message the English sentence
      */
     public void append(
-            String instance,
-            String severity,
-            String code,
-            Map<String, String> details,
-            String message) {
+            String instance, String severity, String code, Map<String, ?> details, String message) {
         Map<String, String> bounded = new TreeMap<>();
-        details.entrySet().stream()
+        Phrase.english(details).entrySet().stream()
                 .limit(MAXIMUM_DETAILS)
                 .forEach(entry -> bounded.put(entry.getKey(), cut(entry.getValue())));
+        Map<String, Phrase> coded = Phrase.among(details);
+        coded.entrySet()
+                .removeIf(
+                        entry -> !entry.getValue().toString().equals(bounded.get(entry.getKey())));
         String time = OffsetDateTime.now(clock).truncatedTo(ChronoUnit.MILLIS).toString();
         EventView event =
                 new EventView(
-                        0, time, self.value(), instance, severity, code, bounded, cut(message));
+                        0,
+                        time,
+                        self.value(),
+                        instance,
+                        severity,
+                        code,
+                        bounded,
+                        cut(message),
+                        coded);
         own.report(event);
     }
 

@@ -78,6 +78,7 @@ record EventTail(long last, Map<String, Long> origins, List<EventView> events) {
                 event.severity(),
                 event.code(),
                 event.details(),
-                event.message());
+                event.message(),
+                event.messages());
     }
 }

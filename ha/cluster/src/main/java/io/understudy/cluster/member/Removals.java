@@ -4,6 +4,7 @@ import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -58,13 +59,10 @@ public record Removals(ReplicatedConfiguration document, Clock clock) {
      *
      * @param path what it calls
      */
-    Optional<String> refusal(NodeName member, String path) {
+    Optional<Phrase> refusal(NodeName member, String path) {
         return of(member)
                 .filter(removal -> OPEN.stream().noneMatch(path::startsWith))
-                .map(
-                        removal ->
-                                "%1$s was removed from the cluster at %2$s by %3$s. To readmit it, run on a running member: understudy node admit %1$s"
-                                        .formatted(member, removal.at(), removal.by()));
+                .map(removal -> Phrase.of("peer.removed", member, removal.at(), removal.by()));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.understudy.core.config.parse.Checked;
 import io.understudy.core.membership.MembershipRecord;
 import io.understudy.os.files.DurableFile;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,16 +25,16 @@ public record MembershipFile(Path data) {
         if (!Files.exists(file())) {
             return Optional.empty();
         }
-        String damaged = Phrase.of("witness.record-damaged", file()).toString();
+        Phrase damaged = Phrase.of("witness.record-damaged", file());
         try {
             MembershipRecord record =
                     PeerJson.read(Files.readAllBytes(file()), MembershipRecord.class);
             if (record == null) {
-                throw new IOException(damaged);
+                throw new PhrasedIOException(damaged);
             }
             return Optional.of(record);
         } catch (JsonProcessingException e) {
-            throw new IOException(damaged, e);
+            throw new PhrasedIOException(damaged, e);
         }
     }
 

@@ -151,7 +151,7 @@ public final class MembershipService implements AutoCloseable {
                 || peering.heartbeat()
                         .role(from)
                         .equals(Optional.of(NodeConfiguration.Role.WITNESS))) {
-            throw new PeerRefusal("Only the other node of the pair changes the membership.");
+            throw new PeerRefusal(Phrase.of("peer.membership-by-peer"));
         }
     }
 

@@ -7,6 +7,7 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.address.Confirmation.Seen;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -72,7 +73,7 @@ public final class Neighbours {
     private static Answer answer(Question question) throws PeerRefusal {
         IpAddress address =
                 IpAddress.parse(String.valueOf(question.address()))
-                        .orElseThrow(() -> new PeerRefusal("That is no address."));
+                        .orElseThrow(() -> new PeerRefusal(Phrase.of("peer.no-address")));
         // The threads are those that the ledger needs, most of all when many instances move.
         if (!LOOKING.tryAcquire()) {
             return new Answer(null, "is busy with other questions");

@@ -2,6 +2,7 @@ package io.understudy.cluster.peer;
 
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -43,7 +44,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
      * @throws PeerException with the reason; nothing was asked then
      */
     Connection open(NodeName peer, String host, int port) {
-        String target = host + " port " + port;
+        Phrase target = Phrase.of("peer.address-port", host, port);
         Socket plain = new Socket();
         try {
             plain.setTcpNoDelay(true);
@@ -52,7 +53,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
             Doors.close(plain);
             throw new PeerException(
                     PeerException.Kind.NOT_CONNECTED,
-                    peer + " cannot be connected to at " + target + reason(e) + ".",
+                    Phrase.of("peer.not-connected", peer, target, reason(e)),
                     e);
         }
         try {
@@ -61,7 +62,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
             Doors.close(plain);
             throw new PeerException(
                     PeerException.Kind.NOT_CONNECTED,
-                    peer + " at " + target + " did not complete the handshake" + reason(e) + ".",
+                    Phrase.of("peer.no-handshake", peer, target, reason(e)),
                     e);
         } catch (PeerException e) {
             Doors.close(plain);
@@ -69,30 +70,29 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
         }
     }
 
-    private Connection greet(NodeName peer, String target, Socket plain) throws IOException {
+    private Connection greet(NodeName peer, Phrase target, Socket plain) throws IOException {
         plain.setSoTimeout(GREETING_MILLIS);
         SSLSocket socket = encrypted(peer, target, plain);
         NodeName who = who(peer, socket);
         if (!who.equals(peer)) {
-            String why =
-                    "The member at %s is %s, not %s: compare cluster.members of both node files.";
-            throw new PeerException(PeerException.Kind.REFUSED, why.formatted(target, who, peer));
+            throw new PeerException(
+                    PeerException.Kind.REFUSED, Phrase.of("peer.other-member", target, who, peer));
         }
         DataInputStream in =
                 new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER));
         DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER));
-        Frame.of(Frame.Kind.HELLO, 0, introduction.apply(peer)).write(out);
+        Frame.of(Frame.Kind.HELLO, Frame.READS_CODES, introduction.apply(peer)).write(out);
         out.flush();
         Frame answer = Frame.read(in);
         if (answer.kind() != Frame.Kind.WELCOME) {
-            throw stranger(peer + " refused this member as not authentic", null);
+            throw stranger(Phrase.of("peer.refused-as-stranger", peer), null);
         }
         plain.setSoTimeout(0);
         return new Connection(plain, in, out, tls.isNode(socket));
     }
 
-    private SSLSocket encrypted(NodeName peer, String target, Socket plain) throws IOException {
+    private SSLSocket encrypted(NodeName peer, Phrase target, Socket plain) throws IOException {
         try {
             return tls.call(plain);
         } catch (SSLException e) {
@@ -102,9 +102,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
             }
             throw new PeerException(
                     PeerException.Kind.NOT_AUTHENTIC,
-                    ("%s at %s does not encrypt (%s). If it runs an older version: stop all"
-                                    + " members, upgrade them, and start them again.")
-                            .formatted(peer, target, e.getMessage()),
+                    Phrase.of("peer.not-encrypted", peer, target, e),
                     e);
         }
     }
@@ -113,15 +111,13 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
         try {
             return tls.peer(socket);
         } catch (MemberTls.StrangerException e) {
-            throw stranger("The answer of " + peer + " is not authentic", e);
+            throw stranger(Phrase.of("peer.not-authentic", peer), e);
         }
     }
 
-    private PeerException stranger(String what, Throwable cause) {
+    private PeerException stranger(Phrase what, Throwable cause) {
         return new PeerException(
-                PeerException.Kind.NOT_AUTHENTIC,
-                "%s. Compare cluster.secret-file and cluster.name of both members.".formatted(what),
-                cause);
+                PeerException.Kind.NOT_AUTHENTIC, Phrase.of("peer.compare-secret", what), cause);
     }
 
     private static String reason(IOException e) {

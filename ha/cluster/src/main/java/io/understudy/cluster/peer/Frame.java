@@ -1,5 +1,8 @@
 package io.understudy.cluster.peer;
 
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.LegacyMessages;
+import io.understudy.text.Phrase;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -17,6 +20,13 @@ record Frame(Kind kind, long number, byte[] content) {
     /** A body of the largest size with its path. */
     private static final int MOST = PeerServer.MAXIMUM_BODY + 1024;
 
+    /**
+     * The number of the {@link Kind#HELLO} of a caller that reads coded errors. Released ones send
+     * 0.
+     */
+    static final long READS_CODES = 1;
+
+    private static final String CODED = "\0";
     private static final Kind[] KINDS = Kind.values();
 
     /** The order counts: it is what is sent. New ones come last. */
@@ -52,6 +62,34 @@ record Frame(Kind kind, long number, byte[] content) {
     static Frame of(Kind kind, long number, String text) {
         return new Frame(kind, number, text.getBytes(StandardCharsets.UTF_8));
     }
+
+    /**
+     * Creates a refusal or a failure.
+     *
+     * @param coded whether the caller has announced {@link #READS_CODES}; if not, it gets plain
+     *     English
+     */
+    static Frame error(Kind kind, long number, Phrase why, boolean coded) {
+        String json = new String(PeerJson.write(new CodedError(why)), StandardCharsets.UTF_8);
+        return of(kind, number, coded ? CODED + json : why.toString());
+    }
+
+    /** Returns the cause that a refusal or a failure holds. */
+    Phrase message() {
+        String text = text();
+        try {
+            return text.startsWith(CODED)
+                    ? PeerJson.read(
+                                    text.substring(1).getBytes(StandardCharsets.UTF_8),
+                                    CodedError.class)
+                            .cause()
+                    : LegacyMessages.parse(text);
+        } catch (IOException unreadable) {
+            return Phrase.plain(text.substring(1));
+        }
+    }
+
+    private record CodedError(@EnglishInJson Phrase cause) {}
 
     static Frame of(Kind kind) {
         return new Frame(kind, 0, new byte[0]);

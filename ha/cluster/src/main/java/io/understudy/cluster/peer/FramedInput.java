@@ -1,6 +1,8 @@
 package io.understudy.cluster.peer;
 
 import io.understudy.cluster.peer.Dialling.Connection;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 final class FramedInput extends InputStream {
 
     private final Connection connection;
-    private final String source;
+    private final Phrase source;
     private final Duration limit;
     private final StallWatch watch;
     private ByteBuffer frame = ByteBuffer.allocate(0);
@@ -23,7 +25,7 @@ final class FramedInput extends InputStream {
      */
     FramedInput(
             Connection connection,
-            String source,
+            Phrase source,
             Duration limit,
             ScheduledExecutorService scheduler) {
         this.connection = connection;
@@ -62,8 +64,8 @@ final class FramedInput extends InputStream {
                 case DATA -> frame = ByteBuffer.wrap(next.content());
                 case END -> ended = true;
                 default ->
-                        throw new IOException(
-                                source + " ended with an error there: " + next.text());
+                        throw new PhrasedIOException(
+                                Phrase.of("peer.stream-failed", source, next.message()));
             }
         }
         return frame.hasRemaining();
@@ -74,11 +76,11 @@ final class FramedInput extends InputStream {
         try {
             return Frame.read(connection.in());
         } catch (IOException e) {
-            String why =
+            Phrase why =
                     watch.stalled()
-                            ? "nothing came for " + limit.toMillis() + " ms"
-                            : "the connection was cut";
-            throw new IOException(source + " broke off before its end: " + why, e);
+                            ? Phrase.of("peer.stream-silent", limit.toMillis())
+                            : Phrase.of("peer.connection-cut");
+            throw new PhrasedIOException(Phrase.of("peer.stream-broken", source, why), e);
         } finally {
             watch.end();
         }

@@ -63,9 +63,9 @@ final class FramedOutput extends OutputStream {
     }
 
     /** Ends the stream as an error that the reader is told. */
-    void fail(String reason) throws IOException {
+    void fail(Frame failure) throws IOException {
         if (!ended) {
-            send(Frame.of(Frame.Kind.FAILURE, 0, reason));
+            send(failure);
             ended = true;
         }
     }

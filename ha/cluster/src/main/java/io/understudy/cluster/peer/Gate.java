@@ -4,6 +4,7 @@ import io.understudy.cluster.peer.Introduction.Refused;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ final class Gate {
     private volatile Predicate<Member> mayMove = member -> false;
     private final Map<Refused, Long> told = new ConcurrentHashMap<>();
     private volatile Consumer<Refused> listener = refused -> {};
-    private volatile BiFunction<NodeName, String, Optional<String>> further =
+    private volatile BiFunction<NodeName, String, Optional<Phrase>> further =
             (member, path) -> Optional.empty();
 
     /** The members in force, and whether a witness was ever added or removed. */
@@ -83,7 +84,7 @@ final class Gate {
         return members;
     }
 
-    void refuse(BiFunction<NodeName, String, Optional<String>> rule) {
+    void refuse(BiFunction<NodeName, String, Optional<Phrase>> rule) {
         further = rule;
     }
 
@@ -96,7 +97,7 @@ final class Gate {
      *
      * @param introduction what the member says of itself
      */
-    Optional<String> refusal(NodeName member, String introduction, String path) {
+    Optional<Phrase> refusal(NodeName member, String introduction, String path) {
         return check(members, member, introduction, path)
                 .flatMap(
                         refusal -> {
@@ -108,19 +109,17 @@ final class Gate {
                         });
     }
 
-    private Optional<String> check(
+    private Optional<Phrase> check(
             Members known, NodeName member, String introduction, String path) {
         if (!known.addresses().containsKey(member.value())) {
-            return Optional.of(
-                    "%s is not a member here: add it to cluster.members of %s."
-                            .formatted(member, self));
+            return Optional.of(Phrase.of("peer.caller-unknown", member, self));
         }
         if (known.isWaiting(member, path)) {
-            return Optional.of(member + " is invited as a witness and has no vote yet.");
+            return Optional.of(Phrase.of("peer.invited", member));
         }
         Optional<Introduction> theirs = Introduction.decode(introduction);
         if (theirs.isEmpty()) {
-            return Optional.of("The call does not say where it comes from.");
+            return Optional.of(Phrase.of("peer.anonymous"));
         }
         Introduction said =
                 known.comparesVoters(path)

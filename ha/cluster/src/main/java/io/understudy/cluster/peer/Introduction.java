@@ -3,6 +3,7 @@ package io.understudy.cluster.peer;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.VersionSkew;
+import io.understudy.text.Phrase;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,27 +45,24 @@ record Introduction(String address, List<String> voters, String version) {
     record Refused(NodeName member, Contradiction why, String theirs, String ours) {
 
         /** Returns a sentence with the next step, for the caller. */
-        String sentence(NodeName self) {
+        Phrase sentence(NodeName self) {
             return switch (why) {
                 case MEMBER_ADDRESS_DIFFERS ->
-                        "%s knows %s at %s, not at %s: another member may have the same name. Compare node.name and cluster.members of both node files."
-                                .formatted(self, member, ours, theirs);
+                        Phrase.of("peer.address-differs", self, member, ours, theirs);
                 case MEMBER_VOTERS_DIFFER ->
-                        "The voting members of %s are %s, those of %s are %s: write the same cluster.voters in both node files."
-                                .formatted(self, ours, member, theirs);
+                        Phrase.of("peer.voters-differ", self, ours, member, theirs);
                 case MEMBER_VERSION_REFUSED ->
-                        "%s runs %s, %s runs %s: %s"
-                                .formatted(self, ours, member, theirs, upgrade(self));
+                        Phrase.of(
+                                "peer.versions-differ", self, ours, member, theirs, upgrade(self));
             };
         }
 
         /** No version lies between 0.1 and those that keep leases by votes. */
-        private String upgrade(NodeName self) {
+        private Phrase upgrade(NodeName self) {
             if (!ours.startsWith(FIRST) && !theirs.startsWith(FIRST)) {
-                return "versions may be one minor version apart. Upgrade step by step.";
+                return Phrase.of("peer.upgrade-stepwise");
             }
-            return "0.1 works with no later version. Stop %s, upgrade it, and start it again."
-                    .formatted(ours.startsWith(FIRST) ? self : member);
+            return Phrase.of("peer.upgrade-first", ours.startsWith(FIRST) ? self : member);
         }
     }
 

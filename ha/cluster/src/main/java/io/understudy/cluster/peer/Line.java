@@ -2,6 +2,7 @@ package io.understudy.cluster.peer;
 
 import io.understudy.cluster.peer.Dialling.Connection;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -64,7 +65,7 @@ final class Line {
         questions.put(number, new Question(path, answer, System.nanoTime()));
         if (!leaving.offer(new Frame(Frame.Kind.CALL, number, new Call(path, body).encoded()))) {
             doubted = true;
-            fail(number, peer + " takes no calls: " + WAITING + " wait.");
+            fail(number, Phrase.of("peer.backlog", peer, WAITING));
         } else if (ended) {
             // It ended in between: the end may have passed this one by.
             fail(number, broken(path));
@@ -135,19 +136,21 @@ final class Line {
             case REFUSAL ->
                     question.answer()
                             .completeExceptionally(
-                                    new PeerException(PeerException.Kind.REFUSED, frame.text()));
+                                    new PeerException(PeerException.Kind.REFUSED, frame.message()));
             default ->
                     question.answer()
                             .completeExceptionally(
                                     new PeerException(
                                             PeerException.Kind.FAILED,
-                                            "%s failed to answer %s: %s"
-                                                    .formatted(
-                                                            peer, question.path(), frame.text())));
+                                            Phrase.of(
+                                                    "peer.failed",
+                                                    peer,
+                                                    question.path(),
+                                                    frame.message())));
         }
     }
 
-    private void fail(long number, String why) {
+    private void fail(long number, Phrase why) {
         Question question = questions.remove(number);
         if (question != null) {
             question.answer()
@@ -155,8 +158,8 @@ final class Line {
         }
     }
 
-    private String broken(String path) {
-        return peer + " did not answer " + path + ": the connection broke.";
+    private Phrase broken(String path) {
+        return Phrase.of("peer.broken", peer, path);
     }
 
     private void end(Exception why) {

@@ -2,6 +2,7 @@ package io.understudy.cluster.peer;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -86,7 +87,7 @@ final class Lines implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     new PeerException(
                             PeerException.Kind.NOT_CONNECTED,
-                            "Too many connections are being opened at a time.",
+                            Phrase.of("peer.too-many-connections"),
                             e));
         }
     }

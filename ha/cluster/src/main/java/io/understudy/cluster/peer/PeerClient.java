@@ -6,6 +6,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -186,11 +187,15 @@ public final class PeerClient implements AutoCloseable {
         String path = endpoint.path();
         byte[] bytes = PeerJson.write(body);
         if (bytes.length > PeerServer.MAXIMUM_BODY) {
-            String why = "%s was not asked %s: %d bytes are more than a call may have (%d).";
             return CompletableFuture.failedFuture(
                     new PeerException(
                             Kind.REFUSED,
-                            why.formatted(peer, path, bytes.length, PeerServer.MAXIMUM_BODY)));
+                            Phrase.of(
+                                    "peer.too-large",
+                                    peer,
+                                    path,
+                                    bytes.length,
+                                    PeerServer.MAXIMUM_BODY)));
         }
         CompletableFuture<byte[]> result = wanted(peer, path, limit);
         byHosts(
@@ -258,8 +263,7 @@ public final class PeerClient implements AutoCloseable {
         // Votes avoid the direct link: a node that clients do not reach must keep no lease.
         List<String> hosts = data ? routes.streams(peer) : routes.main(peer);
         PeerException last =
-                new PeerException(
-                        Kind.FAILED, peer + " is not in cluster.members of " + self + ".");
+                new PeerException(Kind.FAILED, Phrase.of("peer.not-a-member", peer, self));
         for (String host : hosts) {
             try {
                 Connection connection = dialling.open(peer, host, peerPort);
@@ -290,17 +294,15 @@ public final class PeerClient implements AutoCloseable {
                 });
         requireNode(peer, connection);
         begin(peer, connection, Frame.Kind.STREAM, call);
-        return new FramedInput(connection, call.path() + " of " + peer, limit, timer);
+        return new FramedInput(
+                connection, Phrase.of("peer.path-of", call.path(), peer), limit, timer);
     }
 
     /** Closes the connection to a member that is no node: data is for those only. */
     private static void requireNode(NodeName peer, Connection connection) {
         if (!connection.node()) {
             connection.close();
-            throw new PeerException(
-                    Kind.REFUSED,
-                    "%s does not have the secret of the nodes and is asked for no data: compare cluster.secret-file of both nodes."
-                            .formatted(peer));
+            throw new PeerException(Kind.REFUSED, Phrase.of("peer.not-a-node", peer));
         }
     }
 
@@ -317,19 +319,16 @@ public final class PeerClient implements AutoCloseable {
                 case ANSWER -> {
                     return;
                 }
-                case REFUSAL -> throw new PeerException(Kind.REFUSED, first.text());
+                case REFUSAL -> throw new PeerException(Kind.REFUSED, first.message());
                 default ->
                         throw new PeerException(
                                 Kind.FAILED,
-                                "%s failed to answer %s: %s"
-                                        .formatted(peer, call.path(), first.text()));
+                                Phrase.of("peer.failed", peer, call.path(), first.message()));
             }
         } catch (IOException e) {
             connection.close();
             throw new PeerException(
-                    Kind.UNREACHABLE,
-                    "%s of %s did not begin: %s.".formatted(call.path(), peer, e.getMessage()),
-                    e);
+                    Kind.UNREACHABLE, Phrase.of("peer.not-begun", call.path(), peer, e), e);
         } catch (PeerException e) {
             connection.close();
             throw e;
@@ -340,12 +339,9 @@ public final class PeerClient implements AutoCloseable {
         try {
             return PeerJson.read(answer, reply);
         } catch (IOException e) {
-            String why =
-                    "The answer of %s to %s is not a %s (%s); do both members run the same"
-                            + " version?";
             throw new PeerException(
                     Kind.FAILED,
-                    why.formatted(peer, path, reply.getSimpleName(), e.getMessage()),
+                    Phrase.of("peer.wrong-answer", peer, path, reply.getSimpleName(), e),
                     e);
         }
     }
@@ -385,8 +381,7 @@ public final class PeerClient implements AutoCloseable {
             Function<String, CompletableFuture<R>> attempt) {
         if (hosts.isEmpty()) {
             result.completeExceptionally(
-                    new PeerException(
-                            Kind.FAILED, peer + " is not in cluster.members of " + self + "."));
+                    new PeerException(Kind.FAILED, Phrase.of("peer.not-a-member", peer, self)));
         }
         if (result.isDone()) {
             return;
@@ -404,8 +399,7 @@ public final class PeerClient implements AutoCloseable {
     }
 
     private static PeerException closed(String path) {
-        return new PeerException(
-                Kind.UNREACHABLE, "This member is stopping: " + path + " was not asked.");
+        return new PeerException(Kind.UNREACHABLE, Phrase.of("peer.stopping", path));
     }
 
     /** Completes calls under way exceptionally and ends the client's threads. */
@@ -414,7 +408,7 @@ public final class PeerClient implements AutoCloseable {
         closed = true;
         timer.shutdownNow();
         for (CompletableFuture<?> call : underWay) {
-            call.completeExceptionally(closed("a call under way"));
+            call.completeExceptionally(closed("…"));
         }
         lines.close();
         threads.shutdownNow();

@@ -1,23 +1,32 @@
 package io.understudy.cluster.peer;
 
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Failure;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
 /** A call to a peer that gave no answer to use. The message is one sentence for people. */
-public final class PeerException extends RuntimeException {
+public final class PeerException extends RuntimeException implements Failure.Carrier {
 
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
+    private final transient Phrase message;
 
-    PeerException(Kind kind, String message) {
+    PeerException(Kind kind, Phrase message) {
         this(kind, message, null);
     }
 
-    PeerException(Kind kind, String message, Throwable cause) {
-        super(message, cause);
+    PeerException(Kind kind, Phrase message, Throwable cause) {
+        super(message.toString(), cause);
+        this.message = message;
         this.kind = kind;
+    }
+
+    @Override
+    public Failure failure() {
+        return Failure.of(message);
     }
 
     /** Returns what kind of failure this is, for callers that decide by it. */
@@ -59,7 +68,6 @@ public final class PeerException extends RuntimeException {
     /** Of a call that was not answered in time. */
     static PeerException late(NodeName peer, String path, Duration limit) {
         return new PeerException(
-                Kind.UNREACHABLE,
-                peer + " did not answer " + path + " within " + limit.toMillis() + " ms.");
+                Kind.UNREACHABLE, Phrase.of("peer.late", peer, path, limit.toMillis()));
     }
 }

@@ -1,6 +1,7 @@
 package io.understudy.cluster.peer;
 
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 
 /**
@@ -17,10 +18,7 @@ public record PeerRequest<Q>(NodeName from, Q body) {
         try {
             return new PeerRequest<>(from, type == Void.class ? null : PeerJson.read(json, type));
         } catch (IOException e) {
-            throw new PeerRefusal(
-                    "The call's body is not a "
-                            + type.getSimpleName()
-                            + "; do both members run the same version?");
+            throw new PeerRefusal(Phrase.of("peer.wrong-body", type.getSimpleName()));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -165,7 +166,7 @@ public final class PeerServer implements AutoCloseable {
      * Names a further rule by which calls are refused: caller and path in, why out. Asked on
      * threads of this server at every call: must not block.
      */
-    public void refuse(BiFunction<NodeName, String, Optional<String>> rule) {
+    public void refuse(BiFunction<NodeName, String, Optional<Phrase>> rule) {
         gate.refuse(rule);
     }
 
@@ -287,19 +288,19 @@ public final class PeerServer implements AutoCloseable {
         try {
             threads.execute(() -> answers.offer(answer(guest, call, frame.number())));
         } catch (RejectedExecutionException e) {
-            String why = node.name() + " has " + WAITING + " calls waiting.";
-            answers.send(Frame.of(Frame.Kind.FAILURE, frame.number(), why));
+            Phrase why = Phrase.of("peer.calls-waiting", node.name(), WAITING);
+            answers.send(guest.error(Frame.Kind.FAILURE, frame.number(), why));
         }
     }
 
     private Frame answer(Guest guest, Call call, long number) {
-        Optional<String> refusal = gate.refusal(guest.name(), guest.introduction(), call.path());
+        Optional<Phrase> refusal = gate.refusal(guest.name(), guest.introduction(), call.path());
         if (refusal.isPresent()) {
-            return Frame.of(Frame.Kind.REFUSAL, number, refusal.get());
+            return guest.error(Frame.Kind.REFUSAL, number, refusal.get());
         }
         PeerHandler<byte[], ?> handler = handlers.get(call.path());
         if (handler == null) {
-            return Frame.of(Frame.Kind.FAILURE, number, unknown(call.path()));
+            return guest.error(Frame.Kind.FAILURE, number, unknown(call.path()));
         }
         try {
             byte[] body =
@@ -310,39 +311,36 @@ public final class PeerServer implements AutoCloseable {
             counters.answered.increment();
             return new Frame(Frame.Kind.ANSWER, number, body);
         } catch (PeerRefusal e) {
-            return Frame.of(Frame.Kind.REFUSAL, number, e.getMessage());
+            return guest.error(Frame.Kind.REFUSAL, number, e.phrase());
         } catch (Exception e) {
             counters.failed.increment();
             LOG.log(
                     System.Logger.Level.WARNING,
                     "The call " + call.path() + " of " + guest.name() + " failed",
                     e);
-            return Frame.of(Frame.Kind.FAILURE, number, Trouble.of(e).toString());
+            return guest.error(Frame.Kind.FAILURE, number, Trouble.describe(e));
         }
     }
 
-    private String unknown(String path) {
-        return node.name() + " does not know " + path + ".";
+    private Phrase unknown(String path) {
+        return Phrase.of("peer.unknown-path", node.name(), path);
     }
 
     /** Returns what answers to this path, or tells the caller why nothing does. */
     private <T> Optional<T> handler(
             Map<String, T> all, Guest guest, String path, AnswerWriter answers) throws IOException {
-        Optional<String> refusal = gate.refusal(guest.name(), guest.introduction(), path);
+        Optional<Phrase> refusal = gate.refusal(guest.name(), guest.introduction(), path);
         T handler = all.get(path);
         if (refusal.isEmpty() && !guest.connection().node() && !forAllMembers.contains(path)) {
             // Whole databases come and go this way.
-            refusal =
-                    Optional.of(
-                            "%s does not have the secret of the nodes: compare cluster.secret-file of %s and %s."
-                                    .formatted(guest.name(), guest.name(), node.name()));
+            refusal = Optional.of(Phrase.of("peer.caller-not-a-node", guest.name(), node.name()));
         }
         if (refusal.isPresent()) {
-            answers.send(Frame.of(Frame.Kind.REFUSAL, 0, refusal.get()));
+            answers.send(guest.error(Frame.Kind.REFUSAL, 0, refusal.get()));
             return Optional.empty();
         }
         if (handler == null) {
-            answers.send(Frame.of(Frame.Kind.FAILURE, 0, unknown(path)));
+            answers.send(guest.error(Frame.Kind.FAILURE, 0, unknown(path)));
         }
         return Optional.ofNullable(handler);
     }
@@ -369,8 +367,8 @@ public final class PeerServer implements AutoCloseable {
                 streamPermits.release();
             }
         } else {
-            String why = STREAMS + " streams are under way already; try again later.";
-            answers.send(Frame.of(Frame.Kind.REFUSAL, 0, why));
+            Phrase why = Phrase.of("peer.too-many-streams", STREAMS);
+            answers.send(guest.error(Frame.Kind.REFUSAL, 0, why));
         }
     }
 
@@ -392,7 +390,7 @@ public final class PeerServer implements AutoCloseable {
                         System.Logger.Level.WARNING,
                         "The stream " + call.path() + " to " + guest.name() + " failed",
                         e);
-                out.fail(String.valueOf(e.getMessage()));
+                out.fail(guest.error(Frame.Kind.FAILURE, 0, Phrase.cause(e)));
             }
         }
     }

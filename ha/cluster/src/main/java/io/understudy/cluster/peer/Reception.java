@@ -3,6 +3,7 @@ package io.understudy.cluster.peer;
 import io.understudy.cluster.peer.Dialling.Connection;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -52,7 +53,11 @@ final class Reception {
      * @param name proven by the cluster's secret
      * @param introduction what it says of itself
      */
-    record Guest(NodeName name, String introduction, Connection connection) {}
+    record Guest(NodeName name, String introduction, Connection connection, boolean readsCodes) {
+        Frame error(Frame.Kind kind, long number, Phrase why) {
+            return Frame.error(kind, number, why, readsCodes);
+        }
+    }
 
     /** Returns whether one more connection of this address may greet; {@link #over} must follow. */
     boolean admits(Socket plain) {
@@ -84,7 +89,12 @@ final class Reception {
                 return Optional.empty();
             }
             Connection connection = new Connection(plain, in, out, tls.isNode(socket));
-            return Optional.of(new Guest(name.get(), hello.text(), connection));
+            return Optional.of(
+                    new Guest(
+                            name.get(),
+                            hello.text(),
+                            connection,
+                            hello.number() == Frame.READS_CODES));
         } catch (SSLException e) {
             if (!(e.getCause() instanceof IOException)) {
                 counters.notAuthentic.increment();

@@ -8,6 +8,7 @@ import io.understudy.cluster.register.RegisterState.Stored;
 import io.understudy.core.node.NodeName;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -145,7 +146,7 @@ public final class RegisterVoter implements AutoCloseable {
         try {
             return operation.apply(call);
         } catch (NoVoteException e) {
-            throw new PeerRefusal(e.getMessage());
+            throw new PeerRefusal(Phrase.cause(e));
         }
     }
 
@@ -161,7 +162,7 @@ public final class RegisterVoter implements AutoCloseable {
     private static RegisterCall own(PeerRequest<RegisterCall> request) throws PeerRefusal {
         RegisterCall call = request.body();
         if (!Proposer.isOf(request.from(), call.proposer())) {
-            throw new PeerRefusal(NOT_OWN);
+            throw new PeerRefusal(Phrase.plain(NOT_OWN));
         }
         return call;
     }

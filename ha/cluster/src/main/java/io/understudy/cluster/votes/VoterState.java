@@ -32,9 +32,9 @@ public record VoterState(List<NodeName> voting, List<NodeName> missing, boolean 
     }
 
     /** Returns one sentence and the next step; empty exactly when redundant. */
-    public Optional<String> problem() {
+    public Optional<Phrase> problem() {
         String names = missing.stream().map(NodeName::value).collect(Collectors.joining(" and "));
         String key = majority() ? "heard.voter-absent" : "heard.majority-lacks-some";
-        return redundant() ? Optional.empty() : Optional.of(Phrase.of(key, names).toString());
+        return redundant() ? Optional.empty() : Optional.of(Phrase.of(key, names));
     }
 }

@@ -138,9 +138,10 @@ class CastingServiceTest {
 
         assertEquals(
                 CastingRole.ALONE,
-                CastingFile.give(alpha.data, Instant.now()).orElseThrow().role());
+                CastingFile.give(alpha.data, Instant.now(), () -> true).orElseThrow().role());
         assertEquals(
-                CastingRole.OUT, CastingFile.give(beta.data, Instant.now()).orElseThrow().role());
+                CastingRole.OUT,
+                CastingFile.give(beta.data, Instant.now(), () -> true).orElseThrow().role());
         beta.start();
         assertEquals(CastingRole.OUT, beta.record().role());
     }
@@ -197,7 +198,7 @@ class CastingServiceTest {
     @Test
     void theLossOfTheHoldersDiskMustBeAccepted() throws IOException {
         beta.crash();
-        CastingFile.give(beta.data, Instant.now());
+        CastingFile.give(beta.data, Instant.now(), () -> true);
         alpha.crash();
         DurableFile.removeTree(alpha.data);
         MemberDisk.open(alpha.data).recover();

@@ -19,6 +19,7 @@ import io.understudy.cluster.testing.TestNodes;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.testsupport.Timing;
+import io.understudy.text.Phrase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +64,7 @@ class PeerTest {
         server.handle(
                 PeerEndpoint.call("/refuse", Void.class, Object.class),
                 request -> {
-                    throw new PeerRefusal("Not today: it rains.");
+                    throw new PeerRefusal(Phrase.plain("Not today: it rains."));
                 });
         server.handle(
                 PeerEndpoint.call("/fail", Void.class, Object.class),

@@ -21,7 +21,8 @@ class UpgradeAdviceTest {
     void stepByStepIsNotAdvisedForTheFirstVersion(String alpha, String beta, String advice) {
         String sentence =
                 new Refused(BETA, Contradiction.MEMBER_VERSION_REFUSED, beta, alpha)
-                        .sentence(ALPHA);
+                        .sentence(ALPHA)
+                        .toString();
         assertTrue(sentence.endsWith(advice), sentence);
     }
 }

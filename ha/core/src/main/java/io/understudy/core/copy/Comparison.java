@@ -5,7 +5,6 @@ import io.understudy.core.copy.HostFacts.Engine;
 import io.understudy.core.copy.HostFacts.Room;
 import io.understudy.core.copy.LinkFacts.Port;
 import io.understudy.core.view.PreflightView.Check;
-import io.understudy.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,7 +223,7 @@ public record Comparison(Side here, Side there, LinkFacts link) {
                         "from", from.node(),
                         "to", to.node(),
                         "port", Integer.toString(port.number()),
-                        "problem", Messages.part(port.refusal())));
+                        "problem", port.refusal().asClause()));
     }
 
     /** Shows which port of the other node a node connected to. */

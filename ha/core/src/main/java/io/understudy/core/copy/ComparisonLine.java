@@ -2,6 +2,7 @@ package io.understudy.core.copy;
 
 import io.understudy.core.view.PreflightView.Check;
 import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,11 +26,12 @@ record ComparisonLine(String code, String about, String here, String there) {
     private static final Messages ENGLISH = Messages.in(Locale.ENGLISH);
 
     Check passed() {
-        return new Check(code, about, Result.PASSED.name(), here, there, null, null, Map.of());
+        return new Check(
+                code, about, Result.PASSED.name(), here, there, null, null, Map.of(), Map.of());
     }
 
     /** Ends the check as failed, with the mend that is called like it. */
-    Check failed(Map<String, String> values) {
+    Check failed(Map<String, ?> values) {
         return ends(Result.FAILED, code, values);
     }
 
@@ -39,14 +41,23 @@ record ComparisonLine(String code, String about, String here, String there) {
      * @param mend the text {@code preflight-mend.MEND}
      * @param values those that it names, besides the database
      */
-    Check ends(Result result, String mend, Map<String, String> values) {
-        Map<String, String> named = new HashMap<>(values);
+    Check ends(Result result, String mend, Map<String, ?> values) {
+        Map<String, Object> named = new HashMap<>(values);
         if (about != null) {
             named.put("database", about);
         }
         String key = "preflight-mend." + mend;
         String text = ENGLISH.text(key, named);
-        return new Check(code, about, result.name(), here, there, text, key, Map.copyOf(named));
+        return new Check(
+                code,
+                about,
+                result.name(),
+                here,
+                there,
+                text,
+                key,
+                Map.copyOf(Phrase.english(named)),
+                Phrase.among(named));
     }
 
     /** Ends the check with something to mend on a node. */
@@ -56,7 +67,7 @@ record ComparisonLine(String code, String about, String here, String there) {
 
     /** Ends the check because a node did not say what is needed for it. */
     Check unanswered(Result result, String node, Finding<?> missing) {
-        String problem = Messages.part(missing.problem());
+        Phrase problem = missing.problem().asClause();
         return ends(result, "UNANSWERED", Map.of("node", node, "problem", problem));
     }
 }

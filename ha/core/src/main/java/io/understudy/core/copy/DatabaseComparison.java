@@ -5,7 +5,7 @@ import io.understudy.core.copy.HostFacts.Database;
 import io.understudy.core.copy.HostFacts.Engine;
 import io.understudy.core.copy.HostFacts.Program;
 import io.understudy.core.view.PreflightView.Check;
-import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -139,7 +139,7 @@ record DatabaseComparison(String name, Side here, Side there) {
     }
 
     private Optional<Check> unreachable(ComparisonLine line, Side side) {
-        Optional<String> problem = database(side).map(Database::problem).map(Messages::part);
+        Optional<Phrase> problem = database(side).map(Database::problem).map(Phrase::asClause);
         return problem.map(p -> Map.of("node", side.node(), "problem", p))
                 .map(values -> line.ends(Result.FAILED, "DATABASES_UNREACHABLE", values));
     }

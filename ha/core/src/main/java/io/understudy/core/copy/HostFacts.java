@@ -1,5 +1,7 @@
 package io.understudy.core.copy;
 
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,7 +67,8 @@ public record HostFacts(
      * @param problem why it did not, and what to do about that; null if it did
      * @param programs which are needed to dump and load; empty: none; null: not known
      */
-    public record Database(String name, Engine engine, String problem, List<Program> programs) {
+    public record Database(
+            String name, Engine engine, @EnglishInJson Phrase problem, List<Program> programs) {
         /** Refuses a null name. */
         public Database {
             Objects.requireNonNull(name, "name");

@@ -1,5 +1,6 @@
 package io.understudy.core.copy;
 
+import io.understudy.text.Phrase;
 import java.time.Duration;
 
 /**
@@ -23,7 +24,7 @@ public record LinkFacts(
         Finding<Port> portHere) {
 
     /** Returns that a node does not answer, and why. */
-    public static LinkFacts silent(String asked, String problem) {
+    public static LinkFacts silent(String asked, Phrase problem) {
         return new LinkFacts(
                 asked,
                 Finding.none(problem),
@@ -52,11 +53,11 @@ public record LinkFacts(
      * @param number of the TCP port
      * @param refusal why there was no connection; empty if there was one
      */
-    public record Port(int number, String refusal) {
+    public record Port(int number, Phrase refusal) {
 
         /** Returns whether there was a connection. */
         public boolean reached() {
-            return refusal.isEmpty();
+            return refusal.toString().isEmpty();
         }
     }
 }

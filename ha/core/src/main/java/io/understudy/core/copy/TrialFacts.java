@@ -2,7 +2,7 @@ package io.understudy.core.copy;
 
 import io.understudy.core.copy.ComparisonLine.Result;
 import io.understudy.core.view.PreflightView.Check;
-import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +13,7 @@ import java.util.Map;
  * @param there the standby
  * @param problems by database what went wrong, with what to do; empty text: nothing
  */
-public record TrialFacts(String here, String there, Finding<Map<String, String>> problems) {
+public record TrialFacts(String here, String there, Finding<Map<String, Phrase>> problems) {
 
     /**
      * Returns which databases can be tried: one that is missing, or whose engine says nothing, has
@@ -38,13 +38,12 @@ public record TrialFacts(String here, String there, Finding<Map<String, String>>
         if (problems.value().isEmpty()) {
             return line.unanswered(Result.UNKNOWN, there, problems);
         }
-        String problem = problems.value().get().get(database);
+        Phrase problem = problems.value().get().get(database);
         if (problem == null) {
             return line.ends(Result.UNKNOWN, "TRIAL_LATE", Map.of());
         }
-        return problem.isEmpty()
+        return problem.toString().isEmpty()
                 ? line.passed()
-                : line.failed(
-                        Map.of("here", here, "there", there, "problem", Messages.part(problem)));
+                : line.failed(Map.of("here", here, "there", there, "problem", problem.asClause()));
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.core.database;
 
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,8 +34,8 @@ public record DatabaseFacts(
         OptionalInt resyncPercent,
         Optional<Duration> resyncLeft,
         String position,
-        Optional<String> problem,
-        Optional<String> notice) {
+        Optional<Phrase> problem,
+        Optional<Phrase> notice) {
 
     /** Refuses nulls. */
     public DatabaseFacts {
@@ -50,7 +51,7 @@ public record DatabaseFacts(
     }
 
     /** Returns the same with another notice. */
-    public DatabaseFacts noting(Optional<String> other) {
+    public DatabaseFacts noting(Optional<Phrase> other) {
         return other.equals(notice)
                 ? this
                 : new DatabaseFacts(
@@ -73,7 +74,7 @@ public record DatabaseFacts(
     }
 
     /** Returns the facts of a database that cannot be asked. */
-    public static DatabaseFacts of(String name, DatabaseRole role, Optional<String> problem) {
+    public static DatabaseFacts of(String name, DatabaseRole role, Optional<Phrase> problem) {
         return new DatabaseFacts(
                 name,
                 role,

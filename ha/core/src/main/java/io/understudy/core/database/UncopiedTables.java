@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
 public final class UncopiedTables {
 
     private static final int NAMED = 20;
-    private static final String NOTICE_START =
-            Phrase.of("heard.uncopied-tables", "\0").toString().split("\0", 2)[0];
 
     private UncopiedTables() {}
 
@@ -27,14 +25,14 @@ public final class UncopiedTables {
      *
      * @param remedy the SQL that makes such a table an ordinary one
      */
-    public static Optional<String> notice(List<String> tables, String remedy) {
+    public static Optional<Phrase> notice(List<String> tables, String remedy) {
         return tables.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Phrase.of("heard.uncopied-tables", list(tables), remedy).toString());
+                : Optional.of(Phrase.of("heard.uncopied-tables", list(tables), remedy));
     }
 
     /** Such a notice may stand for years, and is never the cause of a failure. */
-    public static boolean isNotice(String text) {
-        return text != null && text.startsWith(NOTICE_START);
+    public static boolean isNotice(Phrase text) {
+        return text != null && text.key().equals("heard.uncopied-tables");
     }
 }

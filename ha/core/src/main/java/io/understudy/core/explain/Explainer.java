@@ -8,7 +8,7 @@ import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.Headline;
 import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.Redundancy;
-import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -67,7 +67,7 @@ public final class Explainer {
             facts.add(view.protection().risk());
             facts.addAll(view.protection().warnings());
         } else if (view.redundancyProblem() != null) {
-            String problem = Messages.part(view.redundancyProblem());
+            Phrase problem = view.redundancyProblem().asClause();
             facts.add(Sentences.of("why.problem", "problem", problem));
         }
         if (instance.cold()) {

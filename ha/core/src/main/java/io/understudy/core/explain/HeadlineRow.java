@@ -115,7 +115,7 @@ final class HeadlineRow {
     }
 
     /** Returns the service that the row is about, and the nodes on which it is affected. */
-    Map<String, String> values(Observed o) {
+    Map<String, Object> values(Observed o) {
         List<Service> found = services.apply(o);
         if (found.isEmpty()) {
             return Map.of();

@@ -1,7 +1,6 @@
 package io.understudy.core.explain;
 
 import io.understudy.core.view.ClusterView;
-import io.understudy.text.Messages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +14,9 @@ final class HeadlineValues {
 
     private HeadlineValues() {}
 
-    static Map<String, String> of(Observed o) {
-        Map<String, String> values = new HashMap<>(o.changed());
-        values.computeIfPresent("changer", (name, by) -> person(by));
+    static Map<String, Object> of(Observed o) {
+        Map<String, Object> values = new HashMap<>(o.changed());
+        values.computeIfPresent("changer", (name, by) -> person(by.toString()));
         ClusterView.Instance i = o.instance();
         values.put("instance", i.name());
         values.put("active", String.valueOf(i.active()));
@@ -51,7 +50,11 @@ final class HeadlineValues {
             values.put("until", hold.until());
         }
         ServiceHealth.stoppedBy(o).ifPresent(by -> values.put("stopper", person(by)));
-        values.put("problem", Messages.part(String.valueOf(o.view().redundancyProblem())));
+        values.put(
+                "problem",
+                o.view().redundancyProblem() == null
+                        ? "-"
+                        : o.view().redundancyProblem().asClause());
         o.unsteady().ifPresent(s -> values.put("service", s.name()));
         i.waiting().stream()
                 .findFirst()

@@ -305,7 +305,7 @@ public final class Headlines {
     /** Returns the headline of what is observed. */
     public static Headline of(Observed o) {
         HeadlineRow row = ROWS.stream().filter(r -> r.holds(o)).findFirst().orElseThrow();
-        Map<String, String> values = HeadlineValues.of(o);
+        Map<String, Object> values = HeadlineValues.of(o);
         values.putAll(row.values(o));
         return new Headline(
                 row.situation(),

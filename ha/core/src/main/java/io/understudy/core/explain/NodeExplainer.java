@@ -20,6 +20,7 @@ import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.ExplanationView.WhyNot;
 import io.understudy.core.view.PromotableView;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +127,7 @@ public final class NodeExplainer {
 
     /** Makes a sentence, which may name both nodes besides {@code values}. */
     private Sentence said(String key, Object... values) {
-        Map<String, String> all = Sentences.named("node", node, "peer", peer);
+        Map<String, Object> all = Sentences.named("node", node, "peer", peer);
         all.putAll(Sentences.named(values));
         return of(key, all);
     }
@@ -203,11 +204,11 @@ public final class NodeExplainer {
     }
 
     private void database(DatabaseFacts d) {
-        Optional<String> told = d.problem().or(d::notice);
+        Optional<Phrase> told = d.problem().or(d::notice);
         if (d.name().startsWith(DirectoryFacts.NAME_PREFIX)) {
             String path = d.name().substring(DirectoryFacts.NAME_PREFIX.length());
             String key = told.isPresent() ? "fact.directory-problem" : "fact.directory";
-            fact(key, "path", path, "role", d.role(), "problem", told.orElse(""));
+            fact(key, "path", path, "role", d.role(), "problem", told.orElse(Phrase.plain("")));
             return;
         }
         boolean resync = d.role() == DatabaseRole.RESYNCING && d.resyncPercent().isPresent();
@@ -219,13 +220,13 @@ public final class NodeExplainer {
                 "role",
                 d.role(),
                 "problem",
-                told.orElse(""),
+                told.orElse(Phrase.plain("")),
                 "percent",
                 d.resyncPercent().orElse(0));
     }
 
     private void service(ServiceFacts s) {
-        String problem = s.problem().orElse("-");
+        Phrase problem = s.problem().orElse(Phrase.plain("-"));
         fact("fact.service", "service", s.name(), "condition", s.condition(), "problem", problem);
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.core.explain;
 
+import io.understudy.text.Phrase;
 import java.util.List;
 
 /**
@@ -10,7 +11,7 @@ import java.util.List;
  * @param stops what stops it from what: an action and an obstacle, as {@code TAKE_OVER PARKED}
  * @param trouble what failed there, in words that outlive the service's own; null: nothing did
  */
-public record NodeWord(String node, String phase, List<String> stops, String trouble) {
+public record NodeWord(String node, String phase, List<String> stops, Phrase trouble) {
 
     /** Among the stops of a node that no longer renews what it reports. */
     public static final String STALE = "REPORT STALE";

@@ -51,7 +51,7 @@ public final class Protections {
         if (casting.startAloneAfter() != null) {
             warnings.add("casting.start-alone");
         }
-        Map<String, String> values = values(node, casting);
+        Map<String, Object> values = values(node, casting);
         return warnings.stream().map(key -> Sentences.of(key, values)).toList();
     }
 
@@ -69,7 +69,7 @@ public final class Protections {
         return Sentences.of("casting.order", values(node, casting));
     }
 
-    static Map<String, String> values(String node, CastingView casting) {
+    static Map<String, Object> values(String node, CastingView casting) {
         return Sentences.named(
                 "asked",
                 node,

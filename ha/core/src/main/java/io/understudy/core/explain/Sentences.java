@@ -2,6 +2,7 @@ package io.understudy.core.explain;
 
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -24,18 +25,22 @@ final class Sentences {
     }
 
     /** Returns a map of names and values in turn. */
-    static Map<String, String> named(Object... values) {
-        Map<String, String> map = new LinkedHashMap<>();
+    static Map<String, Object> named(Object... values) {
+        Map<String, Object> map = new LinkedHashMap<>();
         for (int i = 0; i + 1 < values.length; i += 2) {
-            map.put((String) values[i], String.valueOf(values[i + 1]));
+            map.put(
+                    (String) values[i],
+                    values[i + 1] instanceof Phrase
+                            ? values[i + 1]
+                            : String.valueOf(values[i + 1]));
         }
         return map;
     }
 
     /** Returns a sentence with those of {@code values} that it names. */
-    static Sentence of(String key, Map<String, String> values) {
+    static Sentence of(String key, Map<String, ?> values) {
         String text = ENGLISH.text(key);
-        Map<String, String> named = new LinkedHashMap<>(values);
+        Map<String, Object> named = new LinkedHashMap<>(values);
         named.keySet().removeIf(name -> !text.contains("{" + name + "}"));
         return new Sentence(key, named, ENGLISH.text(key, named));
     }

@@ -4,6 +4,7 @@ import io.understudy.core.database.UncopiedTables;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * @param service which one failed, where that is known
  * @param text a node's words; null: nothing failed
  */
-record WhatFailed(Optional<String> service, String node, String text) {
+record WhatFailed(Optional<String> service, String node, Phrase text) {
 
     /** Returns the failure of an instance: that of the node that serves it before others. */
     static Optional<Sentence> of(Observed o) {
@@ -44,8 +45,10 @@ record WhatFailed(Optional<String> service, String node, String text) {
         return said(o, s, s.problem());
     }
 
-    private static Sentence said(Observed o, ClusterView.Service s, String how) {
-        return new WhatFailed(Optional.of(s.name()), s.node(), String.valueOf(how)).sentence(o);
+    private static Sentence said(Observed o, ClusterView.Service s, Phrase how) {
+        return new WhatFailed(
+                        Optional.of(s.name()), s.node(), how == null ? Phrase.plain("-") : how)
+                .sentence(o);
     }
 
     /** A service that is not critical comes last: it is never why an instance is down. */

@@ -4,6 +4,7 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -24,7 +25,7 @@ public record DirectoryFacts(
         long round,
         Optional<Duration> lag,
         long entries,
-        Optional<String> problem) {
+        Optional<Phrase> problem) {
 
     /** Precedes the path in {@link #asReplica}; no database has such a name. */
     public static final String NAME_PREFIX = "files:";

@@ -7,6 +7,7 @@ import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -64,6 +65,7 @@ final class Tree {
             return epoch.value();
         }
         if (value instanceof Duration
+                || value instanceof Phrase
                 || value instanceof NodeName
                 || value instanceof InstanceName) {
             return value.toString();

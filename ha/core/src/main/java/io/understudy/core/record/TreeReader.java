@@ -7,6 +7,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -37,6 +38,8 @@ final class TreeReader {
                     entry(boolean.class, tree -> tree),
                     entry(Boolean.class, tree -> tree),
                     entry(String.class, tree -> tree),
+                    entry(Object.class, tree -> tree),
+                    entry(Phrase.class, tree -> Phrase.plain((String) tree)),
                     entry(long.class, TreeReader::number),
                     entry(Long.class, TreeReader::number),
                     entry(int.class, tree -> (int) number(tree)),
@@ -58,7 +61,8 @@ final class TreeReader {
                     entry(double.class, 0.0),
                     entry(Duration.class, Duration.ZERO),
                     entry(Epoch.class, Epoch.NONE),
-                    entry(String.class, ""));
+                    entry(String.class, ""),
+                    entry(Phrase.class, Phrase.plain("")));
 
     private TreeReader() {}
 

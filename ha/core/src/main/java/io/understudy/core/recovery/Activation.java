@@ -1,6 +1,7 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.ledger.Reason;
+import io.understudy.text.Phrase;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,7 +34,7 @@ final class Activation {
         }
     }
 
-    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
+    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<Phrase> problem) {
         if (step == Step.THAW || step == Step.KILL) {
             Freezing.thawOrKillEnded(t, step, outcome);
             return;
@@ -52,7 +53,7 @@ final class Activation {
             }
             return;
         }
-        Map<String, String> details =
+        Map<String, Object> details =
                 Map.of("node", t.self().value(), "why", Problems.of(t, step, outcome, problem));
         t.s.failedHere = Optional.of(t.now);
         t.s.move.endResuming();

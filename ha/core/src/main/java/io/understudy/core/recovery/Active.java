@@ -6,6 +6,7 @@ import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
+import io.understudy.text.Phrase;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -190,7 +191,7 @@ final class Active {
         }
     }
 
-    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
+    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<Phrase> problem) {
         if (step == Step.REPLICATE_SYNC || step == Step.REPLICATE_ASYNC) {
             ReplicationKeeping.stepEnded(t, step, outcome);
             return;
@@ -213,7 +214,7 @@ final class Active {
             t.s.failedHere = Optional.of(t.now);
             if (t.s.request.isPresent()) {
                 // A step that is tried again by itself is told once; an operator wants to know.
-                String why = Problems.of(t, step, outcome, problem);
+                Phrase why = Problems.of(t, step, outcome, problem);
                 t.tell(EventCode.FAILED_MODE, Map.of("node", t.self().value(), "why", why));
             }
         } else if (step == Step.DATABASE_PRIMARY) {
@@ -232,7 +233,7 @@ final class Active {
 
     static void recorded(Turn t, LedgerEntry entry, Ledger.Written written) {
         if (written == Ledger.Written.REFUSED) {
-            LeaseKeeping.lose(t, "the ledger knows a later tenure");
+            LeaseKeeping.lose(t, Phrase.of("host.later-tenure"));
         } else {
             Pinning.recorded(t, entry);
             ReplicationKeeping.recorded(t, entry);

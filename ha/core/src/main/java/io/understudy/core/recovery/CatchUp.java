@@ -3,6 +3,7 @@ package io.understudy.core.recovery;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class CatchUp {
      * @param next when the standby is checked again
      * @param why what the last check found; empty before the first has ended
      */
-    record Wait(Reason reason, Moment until, Moment next, Optional<String> why) {}
+    record Wait(Reason reason, Moment until, Moment next, Optional<Phrase> why) {}
 
     private CatchUp() {}
 
@@ -66,7 +67,7 @@ final class CatchUp {
     }
 
     /** A check has ended; the instance still serves. */
-    static void checked(Turn t, StepOutcome outcome, Optional<String> problem) {
+    static void checked(Turn t, StepOutcome outcome, Optional<Phrase> problem) {
         if (t.s.move.catchUp().isEmpty()) {
             return;
         }
@@ -78,7 +79,7 @@ final class CatchUp {
             PlannedMove.caughtUp(t, wait.reason());
             return;
         }
-        String why = Problems.of(t, Step.CATCH_UP, outcome, problem);
+        Phrase why = Problems.of(t, Step.CATCH_UP, outcome, problem);
         if (!t.now.isBefore(wait.until())) {
             giveUp(t, why);
             return;
@@ -90,7 +91,7 @@ final class CatchUp {
                 new Wait(wait.reason(), wait.until(), t.now.plus(PAUSE), Optional.of(why)));
     }
 
-    private static void giveUp(Turn t, String why) {
+    private static void giveUp(Turn t, Phrase why) {
         t.s.move.endWait();
         if (PlannedMove.isNews(t)) {
             tell(t, EventCode.STANDBY_BEHIND, why);
@@ -111,7 +112,7 @@ final class CatchUp {
     }
 
     /** Everything has stopped here, and the standby cannot take over in time. */
-    static void turnBack(Turn t, String why) {
+    static void turnBack(Turn t, Phrase why) {
         tell(t, EventCode.STANDBY_BEHIND, why);
         t.s.move.turnBack();
     }
@@ -125,7 +126,7 @@ final class CatchUp {
                 .withInSync(Set.of(t.self()));
     }
 
-    private static void tell(Turn t, EventCode code, String why) {
+    private static void tell(Turn t, EventCode code, Phrase why) {
         t.tell(code, Map.of("node", t.self().value(), "to", t.peer().value(), "why", why));
     }
 }

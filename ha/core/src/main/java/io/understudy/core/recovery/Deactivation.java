@@ -4,6 +4,7 @@ import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -144,7 +145,7 @@ final class Deactivation {
 
     static void recorded(Turn t, LedgerEntry entry, Ledger.Written w) {
         if (w == Ledger.Written.REFUSED) {
-            LeaseKeeping.lose(t, "the ledger knows a later tenure");
+            LeaseKeeping.lose(t, Phrase.of("host.later-tenure"));
             return;
         }
         if (PlannedMove.copying(t)) {
@@ -168,7 +169,7 @@ final class Deactivation {
         }
     }
 
-    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
+    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<Phrase> problem) {
         if (PlannedMove.copying(t)) {
             PlannedMove.stepEnded(t, step, outcome, problem);
             return;
@@ -204,7 +205,7 @@ final class Deactivation {
         }
     }
 
-    private static void databaseStopped(Turn t, StepOutcome outcome, Optional<String> problem) {
+    private static void databaseStopped(Turn t, StepOutcome outcome, Optional<Phrase> problem) {
         if (outcome == StepOutcome.UNKNOWN) {
             t.execute(Step.KILL);
             return;

@@ -3,6 +3,7 @@ package io.understudy.core.recovery;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,14 @@ public sealed interface Effect {
     record Nudge() implements Effect {}
 
     /** Add a line to the event log. */
-    record Tell(EventCode code, Map<String, String> details) implements Effect {
+    record Tell(EventCode code, Map<String, Object> details) implements Effect {
+
+        /** Returns the cause that the event gives, if any. */
+        public Optional<Phrase> why() {
+            return Optional.ofNullable(details.get("why"))
+                    .map(why -> why instanceof Phrase coded ? coded : Phrase.plain(why.toString()));
+        }
+
         /** Copies the map. */
         public Tell {
             details = Map.copyOf(details);

@@ -10,6 +10,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,7 +70,7 @@ public sealed interface Event {
     record LedgerWritten(LedgerEntry entry, Ledger.Written written) implements Event {}
 
     /** No quorum for a call of the ledger. */
-    record LedgerUnknown(String why) implements Event {}
+    record LedgerUnknown(Phrase why) implements Event {}
 
     /**
      * Contact with the peer changed.
@@ -171,7 +172,7 @@ public sealed interface Event {
      * @param ticket names the {@link Effect.Execute}
      * @param problem one sentence unless done
      */
-    record StepEnded(long ticket, StepOutcome outcome, Optional<String> problem) implements Event {}
+    record StepEnded(long ticket, StepOutcome outcome, Optional<Phrase> problem) implements Event {}
 
     /**
      * An operator asks.

@@ -2,6 +2,7 @@ package io.understudy.core.recovery;
 
 import io.understudy.core.ledger.Reason;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Stable codes of the event log; also the keys of its messages. */
@@ -105,8 +106,8 @@ public enum EventCode {
      * Returns how urgent it is with what is told of it: what belongs to a planned move wakes
      * nobody.
      */
-    public Severity severity(Map<String, String> details) {
-        if (!isPlanned(details.getOrDefault("reason", ""))) {
+    public Severity severity(Map<String, ?> details) {
+        if (!isPlanned(Objects.toString(details.get("reason"), ""))) {
             return severity;
         }
         return severity == Severity.ALARM ? Severity.WARNING : Severity.INFO;

@@ -66,7 +66,7 @@ final class LeaseKeeping {
                     Pinning.renewed(t);
                 }
             }
-            case REFUSED -> lose(t, Phrase.of("heard.votes-refused").toString());
+            case REFUSED -> lose(t, Phrase.of("heard.votes-refused"));
             case UNANSWERED -> {
                 t.s.ledger.forgetConsent();
                 t.s.lease.renewalFailed(t.now);
@@ -105,7 +105,7 @@ final class LeaseKeeping {
 
     /** The lease has run out: freeze or kill whatever serves. */
     static void expire(Turn t) {
-        String why = Phrase.of("heard.not-renewed").toString();
+        Phrase why = Phrase.of("heard.not-renewed");
         if (!Freezing.applies(t)) {
             lose(t, why);
             return;
@@ -116,7 +116,7 @@ final class LeaseKeeping {
         Freezing.begin(t);
     }
 
-    private static void tellLoss(Turn t, String why) {
+    private static void tellLoss(Turn t, Phrase why) {
         t.tell(
                 EventCode.LEASE_LOST,
                 Map.of(
@@ -129,7 +129,7 @@ final class LeaseKeeping {
     }
 
     /** The tenure is over: kill whatever serves. */
-    static void lose(Turn t, String why) {
+    static void lose(Turn t, Phrase why) {
         tellLoss(t, why);
         boolean mayServe = t.s.phase != Phase.CLAIMING;
         boolean waits = t.s.move.catchUp().isPresent() || t.s.move.planned().isPresent();

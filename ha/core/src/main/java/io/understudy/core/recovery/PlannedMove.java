@@ -3,6 +3,7 @@ package io.understudy.core.recovery;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
+import io.understudy.text.Phrase;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -93,7 +94,7 @@ final class PlannedMove {
     }
 
     /** The check has ended; the services still run. */
-    static void checked(Turn t, StepOutcome outcome, Optional<String> problem) {
+    static void checked(Turn t, StepOutcome outcome, Optional<Phrase> problem) {
         if (outcome == StepOutcome.DONE) {
             return;
         }
@@ -147,7 +148,7 @@ final class PlannedMove {
                         || t.s.move.stage() == Stage.RESUME);
     }
 
-    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<String> problem) {
+    static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<Phrase> problem) {
         boolean done = outcome == StepOutcome.DONE;
         if (step == Step.LAST_COPY) {
             // The time limit of a request does not include the copy.
@@ -168,8 +169,8 @@ final class PlannedMove {
         }
     }
 
-    private static void copied(Turn t, Optional<String> problem) {
-        Optional<String> why =
+    private static void copied(Turn t, Optional<Phrase> problem) {
+        Optional<Phrase> why =
                 problem.or(() -> Active.refusal(t).map(refusal -> Problems.peerNotReady(t)));
         if (why.isPresent()) {
             tellFailure(t, why.get());
@@ -181,7 +182,7 @@ final class PlannedMove {
         t.s.move.skipServiceStop();
     }
 
-    private static void tellFailure(Turn t, String why) {
+    private static void tellFailure(Turn t, Phrase why) {
         t.s.move.failed(false);
         t.tell(
                 EventCode.LAST_COPY_FAILED,

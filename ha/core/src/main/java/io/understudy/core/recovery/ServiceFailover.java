@@ -4,6 +4,7 @@ import io.understudy.core.ledger.Reason;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class ServiceFailover {
             }
         } else if (mayMove(t)) {
             if (PlannedMove.isNews(t)) {
-                String why = failed.get().problem().orElse(failed.get().name());
+                Phrase why = failed.get().problem().orElse(Phrase.plain(failed.get().name()));
                 t.tell(EventCode.SERVICE_FAILED, Map.of("node", t.self().value(), "why", why));
             }
             PlannedMove.begin(

@@ -4,6 +4,7 @@ import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -180,7 +181,7 @@ final class Standby {
     }
 
     static void stepEnded(
-            Turn t, Step step, StepOutcome outcome, Epoch epoch, Optional<String> problem) {
+            Turn t, Step step, StepOutcome outcome, Epoch epoch, Optional<Phrase> problem) {
         if (step == Step.DATABASE_STOP && t.s.move.stopping()) {
             if (outcome == StepOutcome.DONE) {
                 stopped(t);
@@ -200,7 +201,7 @@ final class Standby {
                 t.s.followed = epoch;
                 t.tell(EventCode.RESYNC_DONE);
             } else {
-                String why = Problems.of(t, step, outcome, problem);
+                Phrase why = Problems.of(t, step, outcome, problem);
                 t.tell(EventCode.RESYNC_FAILED, Map.of("node", t.self().value(), "why", why));
             }
             Fulfilment.copied(t, outcome);

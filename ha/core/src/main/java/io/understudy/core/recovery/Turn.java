@@ -52,8 +52,8 @@ final class Turn {
         effects.add(effect);
     }
 
-    void tell(EventCode code, Map<String, String> details) {
-        effects.add(new Effect.Tell(code, details));
+    void tell(EventCode code, Map<String, ?> details) {
+        effects.add(new Effect.Tell(code, Map.copyOf(details)));
     }
 
     void tell(EventCode code) {

@@ -1,5 +1,6 @@
 package io.understudy.core.service;
 
+import io.understudy.text.Phrase;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param worked how often of these it had worked before
  * @param last how it failed the last time
  */
-public record Endings(int times, int worked, String last) {
+public record Endings(int times, int worked, Phrase last) {
 
     /** Refuses null. */
     public Endings {
@@ -19,7 +20,7 @@ public record Endings(int times, int worked, String last) {
     }
 
     /** Returns one more than there were before. */
-    public static Optional<Endings> after(Optional<Endings> before, boolean worked, String how) {
+    public static Optional<Endings> after(Optional<Endings> before, boolean worked, Phrase how) {
         return Optional.of(
                 new Endings(
                         before.map(Endings::times).orElse(0) + 1,

@@ -1,5 +1,6 @@
 package io.understudy.core.service;
 
+import io.understudy.text.Phrase;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,7 +22,7 @@ public record ServiceFacts(
         ServiceCondition condition,
         int restarts,
         Optional<Long> pid,
-        Optional<String> problem,
+        Optional<Phrase> problem,
         boolean byHand,
         Optional<Endings> endings) {
 
@@ -53,7 +54,7 @@ public record ServiceFacts(
             ServiceCondition condition,
             int restarts,
             Optional<Long> pid,
-            Optional<String> problem) {
+            Optional<Phrase> problem) {
         this(name, critical, condition, restarts, pid, problem, false, Optional.empty());
     }
 }

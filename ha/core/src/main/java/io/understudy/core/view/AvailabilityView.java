@@ -1,5 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.List;
 
 /**
@@ -87,5 +89,5 @@ public record AvailabilityView(
             String instance,
             String backup,
             boolean passed,
-            String problem) {}
+            @EnglishInJson Phrase problem) {}
 }

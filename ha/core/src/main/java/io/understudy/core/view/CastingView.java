@@ -1,6 +1,7 @@
 package io.understudy.core.view;
 
-import io.understudy.text.LegacyMessages;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.stream.Stream;
 
 /**
@@ -31,8 +32,8 @@ public record CastingView(
         long sinceMillis,
         String lastTogether,
         boolean mayAsk,
-        String problem,
-        String peerProblem,
+        @EnglishInJson Phrase problem,
+        @EnglishInJson Phrase peerProblem,
         String configured,
         String peerConfigured,
         String startAloneAfter) {
@@ -64,8 +65,8 @@ public record CastingView(
         return isOfDisk(problem != null ? problem : peerProblem);
     }
 
-    private static boolean isOfDisk(String problem) {
-        return problem != null && LegacyMessages.parse(problem).key().equals("heard.casting-disk");
+    private static boolean isOfDisk(Phrase problem) {
+        return problem != null && problem.key().equals("heard.casting-disk");
     }
 
     /** Returns whether {@code node} has a quorum without an operator if the other host is lost. */
@@ -81,8 +82,7 @@ public record CastingView(
     /**
      * Returns whether a problem makes the arbiter unusable; a fence agent works without a drill.
      */
-    public static boolean blocks(String problem) {
-        return problem != null
-                && !LegacyMessages.parse(problem).key().equals("heard.arbiter.drill-missing");
+    public static boolean blocks(Phrase problem) {
+        return problem != null && !problem.key().equals("heard.arbiter.drill-missing");
     }
 }

@@ -1,6 +1,8 @@
 package io.understudy.core.view;
 
 import io.understudy.core.state.Gravity;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ public record ClusterView(
         String time,
         String configuration,
         boolean redundant,
-        String redundancyProblem,
+        @EnglishInJson Phrase redundancyProblem,
         List<Member> members,
         List<Group> groups,
         Headline headline,
@@ -333,13 +335,14 @@ public record ClusterView(
             String mac,
             Long confirmedAfterMillis,
             String rival,
-            String problem) {}
+            @EnglishInJson Phrase problem) {}
 
     /**
      * Ports of an instance that a node's kernel guards: {@code state} OPEN where the node may
      * serve, CLOSED where it may not, OFF where nothing is guarded, with the {@code problem}.
      */
-    public record Ports(String node, List<Integer> ports, String state, String problem) {}
+    public record Ports(
+            String node, List<Integer> ports, String state, @EnglishInJson Phrase problem) {}
 
     /**
      * What an operator could ask for now: {@code kind} an {@link
@@ -364,12 +367,12 @@ public record ClusterView(
             String condition,
             int restarts,
             Long pid,
-            String problem,
+            @EnglishInJson Phrase problem,
             String mode,
             boolean byHand,
             Use use,
             int endings,
-            String lastEnding,
+            @EnglishInJson Phrase lastEnding,
             String keyFingerprint) {}
 
     /**
@@ -401,6 +404,6 @@ public record ClusterView(
             Integer resyncPercent,
             Long resyncLeftSeconds,
             String position,
-            String problem,
+            @EnglishInJson Phrase problem,
             String version) {}
 }

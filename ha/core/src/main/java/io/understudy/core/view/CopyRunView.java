@@ -1,7 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.EnglishInJson;
 import io.understudy.text.Phrase;
-import io.understudy.text.Sentence;
 import java.util.List;
 
 /**
@@ -55,8 +55,8 @@ public record CopyRunView(
             Integer percent,
             Long bytesPerSecond,
             Long leftSeconds,
-            @Sentence Phrase problem,
-            @Sentence Phrase next,
+            @EnglishInJson Phrase problem,
+            @EnglishInJson Phrase next,
             List<Passed> passed) {
 
         /** Takes no steps for none: a run of an older version was kept without them. */

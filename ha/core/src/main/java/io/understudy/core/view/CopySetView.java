@@ -1,7 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.EnglishInJson;
 import io.understudy.text.Phrase;
-import io.understudy.text.Sentence;
 import java.util.Map;
 
 /**
@@ -42,5 +42,5 @@ public record CopySetView(
      * @param problem what was not, or null
      */
     public record Drill(
-            String set, String time, boolean passed, long millis, @Sentence Phrase problem) {}
+            String set, String time, boolean passed, long millis, @EnglishInJson Phrase problem) {}
 }

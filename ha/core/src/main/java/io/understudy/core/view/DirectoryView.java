@@ -2,6 +2,8 @@ package io.understudy.core.view;
 
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.files.DirectoryFacts;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 
 /**
@@ -23,7 +25,7 @@ public record DirectoryView(
         long maxLagSeconds,
         long round,
         Long entries,
-        String problem) {
+        @EnglishInJson Phrase problem) {
 
     public static DirectoryView of(String node, DirectoryFacts facts) {
         return new DirectoryView(

@@ -1,5 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.LegacyMessages;
+import io.understudy.text.Phrase;
 import java.util.Map;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Map;
  * @param code stable code, e.g. FAILOVER_INVOKED; also the message key
  * @param details named values of the message
  * @param message the English sentence
+ * @param messages the code and arguments of each detail that is a message
  */
 public record EventView(
         long number,
@@ -22,4 +25,30 @@ public record EventView(
         String severity,
         String code,
         Map<String, String> details,
-        String message) {}
+        String message,
+        Map<String, Phrase> messages) {
+
+    /** Creates one whose details hold no message. */
+    public EventView(
+            long number,
+            String time,
+            String node,
+            String instance,
+            String severity,
+            String code,
+            Map<String, String> details,
+            String message) {
+        this(number, time, node, instance, severity, code, details, message, Map.of());
+    }
+
+    /** An event that a released version has stored has only English. */
+    @Override
+    public Map<String, Phrase> messages() {
+        return messages == null ? LegacyMessages.parse(details) : messages;
+    }
+
+    /** Returns the details for translation: each a text or a {@link Phrase}. */
+    public Map<String, Object> values() {
+        return Phrase.merged(details, messages());
+    }
+}

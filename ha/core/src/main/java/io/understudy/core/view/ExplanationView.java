@@ -1,5 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.LegacyMessages;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 
@@ -23,8 +25,29 @@ public record ExplanationView(
         List<NodePart> nodes,
         List<StoryLine> story) {
 
-    /** A message key with its values; {@code text} is the English sentence. */
-    public record Sentence(String key, Map<String, String> values, String text) {}
+    /**
+     * A message key with its values; {@code text} is the English sentence.
+     *
+     * @param messages the code and arguments of each value that is a message
+     */
+    public record Sentence(
+            String key, Map<String, String> values, String text, Map<String, Phrase> messages) {
+
+        /** A released version sends only English. */
+        public Sentence {
+            messages = messages == null ? LegacyMessages.parse(values) : messages;
+        }
+
+        /** Creates one of values that are texts or phrases. */
+        public Sentence(String key, Map<String, ?> values, String text) {
+            this(key, Phrase.english(values), text, Phrase.among(values));
+        }
+
+        /** Returns the values for translation: each a text or a {@link Phrase}. */
+        public Map<String, Object> arguments() {
+            return Phrase.merged(values, messages);
+        }
+    }
 
     /**
      * One node.

@@ -1,5 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 
@@ -25,15 +27,21 @@ public record NoticesView(
      * {@code failures} how often in a row; {@code lost} how many notices were given up.
      */
     public record Reached(
-            String name, String reached, String tried, int failures, String problem, long lost) {}
+            String name,
+            String reached,
+            String tried,
+            int failures,
+            @EnglishInJson Phrase problem,
+            long lost) {}
 
     /**
      * A node as managers know it: {@code engine} its id of SNMP v3 in hexadecimal digits, {@code
      * address} where its agent answers, or null; {@code problem} why it does not, as the asked node
      * knows of itself, or null.
      */
-    public record Agent(String node, String engine, String address, String problem) {}
+    public record Agent(
+            String node, String engine, String address, @EnglishInJson Phrase problem) {}
 
     /** How a test went from one node; {@code problem} is null where it arrived. */
-    public record Trial(String node, boolean arrived, long millis, String problem) {}
+    public record Trial(String node, boolean arrived, long millis, @EnglishInJson Phrase problem) {}
 }

@@ -1,5 +1,7 @@
 package io.understudy.core.view;
 
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.List;
 
 /** How the loser's data differs from the current data: {@code GET /api/v1/splits/{id}}. */
@@ -18,7 +20,7 @@ public record SplitReport(String id, List<SplitDatabase> databases) {
             String instance,
             String database,
             SplitOutcome outcome,
-            String problem,
+            @EnglishInJson Phrase problem,
             List<SplitTable> tables) {}
 
     /** What was done with a database. */

@@ -13,6 +13,7 @@ import io.understudy.core.copy.HostFacts.Room;
 import io.understudy.core.copy.LinkFacts.Port;
 import io.understudy.core.view.PreflightView.Check;
 import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -167,9 +168,9 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
     @Test
     void aSilentNodeFailsAndEveryLineSaysWhy() {
         Side here = side("alpha", settings("here", ""));
-        Side there = new Side("beta", Finding.none("beta is down."));
+        Side there = new Side("beta", Finding.none(Phrase.plain("beta is down.")));
         List<Check> checks =
-                new Comparison(here, there, LinkFacts.silent("beta", "beta is down."))
+                new Comparison(here, there, LinkFacts.silent("beta", Phrase.plain("beta is down.")))
                         .of(List.of("nms"));
         assertEquals("FAILED", named(checks, "ROUND_TRIP").result());
         for (Check check : checks) {
@@ -182,7 +183,7 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
         }
         assertEquals("Debian 12 amd64", named(checks, "OS").here());
         List<Check> fromThere =
-                new Comparison(there, here, LinkFacts.silent("beta", "beta is down."))
+                new Comparison(there, here, LinkFacts.silent("beta", Phrase.plain("beta is down.")))
                         .of(List.of("nms"));
         assertTrue(
                 fromThere.stream().allMatch(c -> c.mend().startsWith("beta did not respond")),
@@ -197,7 +198,7 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
                 new Database(
                         "nms",
                         null,
-                        "no connection. Start it.",
+                        Phrase.plain("no connection. Start it."),
                         facts.databases().get(0).programs());
         Side there =
                 new Side(
@@ -332,7 +333,7 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
     }
 
     private static <T> Finding<T> busy() {
-        return Finding.none("it is busy.");
+        return Finding.none(Phrase.plain("it is busy."));
     }
 
     private static Finding<Duration> millis(String number, int unit) {
@@ -344,6 +345,6 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
     }
 
     private static Finding<Port> port(String refusal) {
-        return Finding.of(new Port(7003, refusal.equals("open") ? "" : refusal));
+        return Finding.of(new Port(7003, Phrase.plain(refusal.equals("open") ? "" : refusal)));
     }
 }

@@ -9,6 +9,7 @@ import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.view.ExplanationView.NodePart;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -41,7 +42,9 @@ class DatabaseNoticeTest {
                                 new Event.Databases(
                                         List.of(
                                                 follows.noting(
-                                                        Optional.of("local.conf differs")))));
+                                                        Optional.of(
+                                                                Phrase.plain(
+                                                                        "local.conf differs"))))));
         NodePart part = NodeExplainer.explain(beta.evidence());
         assertTrue(
                 part.facts().stream().anyMatch(fact -> fact.text().contains("local.conf differs")),

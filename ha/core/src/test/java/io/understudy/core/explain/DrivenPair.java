@@ -24,6 +24,7 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.testing.Configured;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
+import io.understudy.text.LegacyMessages;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -157,7 +158,7 @@ final class DrivenPair {
                                         ServiceCondition.FAILED,
                                         3,
                                         Optional.empty(),
-                                        Optional.of(problem)))));
+                                        Optional.of(LegacyMessages.parse(problem))))));
     }
 
     /** The step that runs fails. */
@@ -167,7 +168,9 @@ final class DrivenPair {
                 return after(
                         5,
                         new Event.StepEnded(
-                                execute.ticket(), StepOutcome.FAILED, Optional.of(problem)));
+                                execute.ticket(),
+                                StepOutcome.FAILED,
+                                Optional.of(LegacyMessages.parse(problem))));
             }
         }
         throw new IllegalStateException("no step " + step + " among " + pending);

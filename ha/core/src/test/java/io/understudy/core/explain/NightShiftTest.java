@@ -220,7 +220,7 @@ class NightShiftTest {
         Seen seen =
                 Seen.serving("alpha")
                         .heldBy("li.wei from 10.0.0.7", "new disk")
-                        .failing("alpha", ServiceEnd.said(137));
+                        .failing("alpha", ServiceEnd.said(137).toString());
         reads(
                 seen.headline(NO_AGES, part(alphaServes()), part(standby())),
                 """

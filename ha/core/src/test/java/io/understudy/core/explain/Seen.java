@@ -7,6 +7,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.Headline;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -278,7 +279,7 @@ final class Seen {
                         false,
                         null,
                         0,
-                        "",
+                        Phrase.plain(""),
                         null));
         return this;
     }
@@ -300,7 +301,7 @@ final class Seen {
     }
 
     Seen endingAgain(String service, String node, int times, int status) {
-        String how = ServiceEnd.said(status);
+        String how = ServiceEnd.said(status).toString();
         services.add(
                 new ClusterView.Service(
                         service,
@@ -314,7 +315,7 @@ final class Seen {
                         false,
                         null,
                         times,
-                        how,
+                        Phrase.plain(how),
                         null));
         return this;
     }
@@ -328,12 +329,12 @@ final class Seen {
                 condition,
                 0,
                 null,
-                problem,
+                Phrase.plain(problem),
                 "AUTOMATIC",
                 byHand,
                 null,
                 0,
-                "",
+                Phrase.plain(""),
                 null);
     }
 
@@ -345,7 +346,18 @@ final class Seen {
             String condition,
             String problem) {
         return new ClusterView.Service(
-                name, node, critical, condition, 0, null, problem, mode, false, null, 0, null,
+                name,
+                node,
+                critical,
+                condition,
+                0,
+                null,
+                Phrase.plain(problem),
+                mode,
+                false,
+                null,
+                0,
+                null,
                 null);
     }
 
@@ -470,7 +482,7 @@ final class Seen {
                         "2026-11-20T09:00:00Z",
                         "1.1",
                         problem == null,
-                        problem,
+                        Phrase.plain(problem),
                         members,
                         List.of(group),
                         null,
@@ -513,11 +525,12 @@ final class Seen {
                                 .filter(w -> inSync.size() == 1 || !w.action().equals("SYNC"))
                                 .map(w -> w.action() + " " + w.obstacle())
                                 .toList(),
-                part.facts().stream()
-                        .map(f -> f.values().get("problem"))
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .orElse(null));
+                Phrase.plain(
+                        part.facts().stream()
+                                .map(f -> f.values().get("problem"))
+                                .filter(Objects::nonNull)
+                                .findFirst()
+                                .orElse(null)));
     }
 
     private ClusterView.Member member(String name, String contact, String version) {

@@ -31,8 +31,20 @@ class TwoServersTest {
 
     private static CastingView apart(String role, String arbiter, boolean mayAsk, String problem) {
         return new CastingView(
-                role, 4, "beta", arbiter, "beta", true, 1000, PARTED, mayAsk, problem, null,
-                arbiter, null, null);
+                role,
+                4,
+                "beta",
+                arbiter,
+                "beta",
+                true,
+                1000,
+                PARTED,
+                mayAsk,
+                Phrase.plain(problem),
+                null,
+                arbiter,
+                null,
+                null);
     }
 
     private static CastingView together(String arbiter, String peerProblem, String peerConfigured) {
@@ -47,7 +59,7 @@ class TwoServersTest {
                 PARTED,
                 true,
                 null,
-                peerProblem,
+                Phrase.plain(peerProblem),
                 arbiter,
                 peerConfigured,
                 null);

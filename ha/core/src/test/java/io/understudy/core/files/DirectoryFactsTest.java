@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ class DirectoryFactsTest {
                                 1,
                                 Optional.ofNullable(lagSeconds).map(Duration::ofSeconds),
                                 1,
-                                Optional.of("a file cannot be read"))
+                                Optional.of(Phrase.plain("a file cannot be read")))
                         .asReplica();
 
         assertEquals(stays, replica.standbyAttached());

@@ -31,6 +31,7 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.testing.Configured;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ class ReplayTest {
                                         ServiceCondition.STOPPED,
                                         0,
                                         Optional.empty(),
-                                        Optional.of("as it should be")))));
+                                        Optional.of(Phrase.plain("as it should be"))))));
         for (long i = 0; i < 16; i++) {
             after(
                     200,
@@ -133,7 +134,7 @@ class ReplayTest {
         assertEquals(Phase.ACTIVATING, situation.phase());
         after((int) Timers.FAST.renewEvery().toMillis(), new Event.Wake(false));
         after(5, new Event.LeaseAnswered(LeaseOutcome.UNANSWERED));
-        after(5, new Event.StepEnded(2, StepOutcome.UNKNOWN, Optional.of("it hung")));
+        after(5, new Event.StepEnded(2, StepOutcome.UNKNOWN, Optional.of(Phrase.plain("it hung"))));
         after(5, new Event.Operator("op-1", OperatorAction.FAILOVER, true));
         after(5, new Event.Stop(false));
     }

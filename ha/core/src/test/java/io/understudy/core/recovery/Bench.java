@@ -17,6 +17,7 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.testing.Configured;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -159,7 +160,7 @@ final class Bench {
                                         "",
                                         databaseAnswers
                                                 ? Optional.empty()
-                                                : Optional.of("does not answer"),
+                                                : Optional.of(Phrase.plain("does not answer")),
                                         Optional.empty()))));
         List<ServiceFacts> services =
                 new ArrayList<>(
@@ -206,7 +207,7 @@ final class Bench {
                 released(epoch);
             }
         } else if (effect instanceof Effect.WriteLedger && !ledgerAnswers) {
-            post(new Event.LedgerUnknown("no majority"));
+            post(new Event.LedgerUnknown(Phrase.plain("no majority")));
         } else if (effect instanceof Effect.ReadLedger) {
             post(new Event.LedgerRead(ledger));
         } else if (effect instanceof Effect.ClaimLedger c) {
@@ -272,7 +273,9 @@ final class Bench {
                 new Event.StepEnded(
                         e.ticket(),
                         fails ? failure : StepOutcome.DONE,
-                        fails ? Optional.of("broken by the test") : Optional.empty()));
+                        fails
+                                ? Optional.of(Phrase.plain("broken by the test"))
+                                : Optional.empty()));
     }
 
     /** The lease as the voters show it to this node. */

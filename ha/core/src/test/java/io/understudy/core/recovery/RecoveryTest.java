@@ -18,6 +18,7 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.testing.Configured;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +124,9 @@ class RecoveryTest {
                                         ServiceCondition.FAILED,
                                         0,
                                         Optional.empty(),
-                                        Optional.of("There is no interface eth0 on this host.")))));
+                                        Optional.of(
+                                                Phrase.plain(
+                                                        "There is no interface eth0 on this host."))))));
         Set<Obstacle> obstacles = recovery.obstacles(situation, now);
         assertTrue(obstacles.contains(Obstacle.ADDRESS_FAILED), obstacles::toString);
         assertFalse(obstacles.contains(Obstacle.VOLUME_FAILED), obstacles::toString);

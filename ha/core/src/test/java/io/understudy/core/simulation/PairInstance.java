@@ -17,6 +17,7 @@ import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -211,7 +212,7 @@ final class PairInstance implements SimGuard.Guarded {
                                     new Event.StepEnded(
                                             execute.ticket(),
                                             done ? StepOutcome.DONE : StepOutcome.FAILED,
-                                            Optional.of("simulated")));
+                                            Optional.of(Phrase.plain("simulated"))));
                         }
                     });
         }
@@ -354,7 +355,7 @@ final class PairInstance implements SimGuard.Guarded {
                         OptionalInt.empty(),
                         Optional.empty(),
                         "",
-                        problem,
+                        problem.map(Phrase::plain),
                         Optional.empty());
         if (!facts.equals(observed)) {
             observed = facts;

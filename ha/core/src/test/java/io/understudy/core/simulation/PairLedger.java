@@ -8,6 +8,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.recovery.Event;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,9 @@ final class PairLedger {
         }
         CompletableFuture<Event> result =
                 (oneDisk ? own : own.thenCombine(other, PairLedger::combine)).thenApply(event);
-        expiry = node.inProcess(() -> result.complete(new Event.LedgerUnknown("no quorum")));
+        expiry =
+                node.inProcess(
+                        () -> result.complete(new Event.LedgerUnknown(Phrase.plain("no quorum"))));
         node.world.after(TIMEOUT, expiry);
         result.thenAccept(instance::post);
     }

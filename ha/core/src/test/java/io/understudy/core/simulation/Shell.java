@@ -3,6 +3,7 @@ package io.understudy.core.simulation;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
+import io.understudy.text.Phrase;
 
 /** Carries out effects in the simulated world and brings the answers back as events. */
 final class Shell {
@@ -29,7 +30,9 @@ final class Shell {
                             node.answer(
                                     born,
                                     r.<Event>map(Event.LedgerRead::new)
-                                            .orElse(new Event.LedgerUnknown("no quorum"))));
+                                            .orElse(
+                                                    new Event.LedgerUnknown(
+                                                            Phrase.plain("no quorum")))));
         } else if (effect instanceof Effect.ClaimLedger c) {
             sim.ledger.claim(
                     node,
@@ -38,7 +41,9 @@ final class Shell {
                             node.answer(
                                     born,
                                     r.<Event>map(Event.LedgerClaimed::new)
-                                            .orElse(new Event.LedgerUnknown("no quorum"))));
+                                            .orElse(
+                                                    new Event.LedgerUnknown(
+                                                            Phrase.plain("no quorum")))));
         } else if (effect instanceof Effect.WriteLedger w) {
             writeLedger(node, w.entry(), born);
         } else if (effect instanceof Effect.Guard g) {
@@ -76,7 +81,7 @@ final class Shell {
                     node.answer(
                             born,
                             r.<Event>map(w -> new Event.LedgerWritten(entry, w))
-                                    .orElse(new Event.LedgerUnknown("no quorum")));
+                                    .orElse(new Event.LedgerUnknown(Phrase.plain("no quorum"))));
                 });
     }
 }

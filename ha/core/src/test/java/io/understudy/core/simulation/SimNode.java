@@ -16,6 +16,7 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -475,7 +476,7 @@ final class SimNode extends SimHost implements SimGuard.Guarded {
                 OptionalInt.empty(),
                 Optional.empty(),
                 "",
-                Optional.of("does not answer"),
+                Optional.of(Phrase.plain("does not answer")),
                 Optional.empty());
     }
 
@@ -501,7 +502,7 @@ final class SimNode extends SimHost implements SimGuard.Guarded {
                 Optional.empty(),
                 "",
                 copy.role == DatabaseRole.STANDBY && !copy.streaming(other)
-                        ? Optional.of("not streaming")
+                        ? Optional.of(Phrase.plain("not streaming"))
                         : Optional.empty(),
                 Optional.empty());
     }

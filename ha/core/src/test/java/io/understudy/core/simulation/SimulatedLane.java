@@ -8,6 +8,7 @@ import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Settings;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -125,7 +126,9 @@ final class SimulatedLane {
                     } else {
                         node.post(
                                 new Event.StepEnded(
-                                        e.ticket(), outcome.get(), Optional.of(e.step().name())));
+                                        e.ticket(),
+                                        outcome.get(),
+                                        Optional.of(Phrase.plain(e.step().name()))));
                     }
                 });
     }

@@ -112,8 +112,7 @@ public final class FenceAgent {
         try {
             return COMMANDS.run(List.of(program.toString()), input.toString(), limit);
         } catch (IOException e) {
-            throw new PhrasedIOException(
-                    Phrase.of("heard.arbiter.fence-failed", name, action, e.getMessage()));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-failed", name, action, e));
         }
     }
 

@@ -50,8 +50,7 @@ public record Gateway(IpAddress address, Optional<Link> link) {
         } catch (PhrasedIOException e) {
             throw e;
         } catch (IOException e) {
-            throw new PhrasedIOException(
-                    Phrase.of("heard.arbiter.gateway-unknown", e.getMessage()));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.gateway-unknown", e));
         }
     }
 

@@ -169,8 +169,7 @@ public final class Share {
                             ENTER + script,
                             limit);
         } catch (IOException e) {
-            throw new PhrasedIOException(
-                    Phrase.of("heard.arbiter.share-failed", directory, e.getMessage()));
+            throw new PhrasedIOException(Phrase.of("heard.arbiter.share-failed", directory, e));
         }
         if (result.succeeded()) {
             return result.output();

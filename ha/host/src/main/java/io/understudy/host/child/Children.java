@@ -13,6 +13,8 @@ import io.understudy.host.process.Spawner;
 import io.understudy.os.process.CommandResult;
 import io.understudy.os.process.ProcessId;
 import io.understudy.os.process.ProcessTree;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -86,7 +88,7 @@ public final class Children {
      */
     public Child start(InstanceName instance, String key, Launch launch, ChildKind kind)
             throws IOException, InterruptedException {
-        requireGuard("'" + launch.name() + "' is not started");
+        requireGuard(Phrase.of("host.not-started", launch.name()));
         endLeftover(instance, key);
         EnclosureUse use = use(instance, key);
         Child child;
@@ -100,7 +102,7 @@ public final class Children {
         try {
             records.write(instance, key, child.identity());
             guard.child(instance, child.identity(), kind);
-            requireGuard("'" + launch.name() + "' is not started");
+            requireGuard(Phrase.of("host.not-started", launch.name()));
         } catch (IOException e) {
             child.kill();
             throw e;
@@ -127,10 +129,7 @@ public final class Children {
             left = enclosure.processes();
         }
         if (!left.isEmpty()) {
-            throw new IOException(
-                    ("processes %s (%s of instance %s, left by an earlier start) cannot be"
-                                    + " killed; end them by hand or restart the host")
-                            .formatted(left, key, instance));
+            throw new PhrasedIOException(Phrase.of("host.leftovers-alive", left, key, instance));
         }
     }
 
@@ -286,7 +285,7 @@ public final class Children {
      * @throws IOException if a guard is required and lost: then nothing may be started in it
      */
     public void hold(InstanceName instance, ControlGroup group) throws IOException {
-        requireGuard("nothing is started in " + group.directory());
+        requireGuard(Phrase.of("host.nothing-started", group.directory()));
         guard.group(instance, group.name(), ChildKind.LEASED);
     }
 
@@ -322,17 +321,14 @@ public final class Children {
                 key,
                 instance);
         if (!ProcessTree.kill(left.get())) {
-            throw new IOException(
-                    ("process %s (%s of instance %s, left by an earlier run of this node)"
-                                    + " cannot be killed; end it by hand or restart the host")
-                            .formatted(left.get().pid(), key, instance));
+            throw new PhrasedIOException(
+                    Phrase.of("host.leftover-alive", left.get().pid(), key, instance));
         }
     }
 
-    private void requireGuard(String without) throws IOException {
+    private void requireGuard(Phrase without) throws IOException {
         if (guard.required() && !guard.guarded()) {
-            throw new IOException(
-                    without + ": the guard is lost; restart the node by 'understudy node'");
+            throw new PhrasedIOException(Phrase.of("host.guard-lost", without));
         }
     }
 }

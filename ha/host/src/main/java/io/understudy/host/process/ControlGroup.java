@@ -2,6 +2,8 @@ package io.understudy.host.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -86,10 +88,7 @@ public record ControlGroup(Path directory) implements Enclosure {
     public void make() throws IOException {
         Files.createDirectories(directory);
         if (!Files.isWritable(directory.resolve("cgroup.procs"))) {
-            throw new IOException(
-                    directory
-                            + " is no control group that this node may use; run the node as root on"
-                            + " a host with cgroup v2");
+            throw new PhrasedIOException(Phrase.of("host.no-control-group", directory));
         }
     }
 

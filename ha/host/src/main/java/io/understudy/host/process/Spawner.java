@@ -160,19 +160,17 @@ public final class Spawner implements AutoCloseable {
                     });
             return start.get(15, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IOException(
-                    "'" + name + "' cannot be started: " + e.getCause().getMessage(), e.getCause());
+            throw new PhrasedIOException(
+                    Phrase.of("host.cannot-start", name, e.getCause().getMessage()), e.getCause());
         } catch (RejectedExecutionException e) {
-            throw new IOException("'" + name + "' is not started: this node is stopping", e);
+            throw new PhrasedIOException(Phrase.of("host.start-while-stopping", name), e);
         } catch (InterruptedException e) {
             // Nobody would know of a process that starts after its caller has gone.
             start.thenAccept(Process::destroyForcibly);
             throw e;
         } catch (TimeoutException e) {
             start.thenAccept(Process::destroyForcibly);
-            throw new IOException(
-                    "'" + name + "' could not be started within 15 s; the host seems overloaded",
-                    e);
+            throw new PhrasedIOException(Phrase.of("host.start-late", name), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.understudy.host.volume;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.Helper;
 import io.understudy.host.process.Launch;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,9 +104,7 @@ final class VolumeCheck implements AutoCloseable {
         }
         if (asked && !answered(now)) {
             if (now - begun > patience.toNanos()) {
-                bad(
-                        "a write to " + directory + " does not end; check the disk",
-                        state.usedPercent());
+                bad(Phrase.of("host.write-hangs", directory), state.usedPercent());
             }
             return;
         }
@@ -130,11 +129,11 @@ final class VolumeCheck implements AutoCloseable {
 
     private void fork() {
         Optional<Helper> started = Optional.empty();
-        Optional<String> problem = Optional.empty();
+        Optional<Phrase> problem = Optional.empty();
         try {
             started = Optional.of(children.help(launch()));
         } catch (IOException e) {
-            problem = Optional.of(String.valueOf(e.getMessage()));
+            problem = Optional.of(Phrase.cause(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -196,7 +195,7 @@ final class VolumeCheck implements AutoCloseable {
         if (good) {
             state = new VolumeState(true, Optional.empty(), 0, used, took(output, now));
         } else {
-            bad(directory + " cannot be written: " + why(output), used);
+            bad(Phrase.of("host.not-writable", directory, why(output)), used);
         }
     }
 
@@ -230,7 +229,7 @@ final class VolumeCheck implements AutoCloseable {
         return colon < 0 ? "the check was ended" : line.substring(colon + 2);
     }
 
-    private void bad(String why, OptionalInt used) {
+    private void bad(Phrase why, OptionalInt used) {
         boolean already = state.problem().isPresent();
         state =
                 new VolumeState(

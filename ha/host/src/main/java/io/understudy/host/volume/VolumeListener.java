@@ -1,5 +1,6 @@
 package io.understudy.host.volume;
 
+import io.understudy.text.Phrase;
 import java.util.Optional;
 
 /** Hears of volumes; must not block. */
@@ -10,7 +11,7 @@ public interface VolumeListener {
      *
      * @param problem empty: it can
      */
-    void writable(String directory, Optional<String> problem);
+    void writable(String directory, Optional<Phrase> problem);
 
     /**
      * A volume's use has crossed a threshold.

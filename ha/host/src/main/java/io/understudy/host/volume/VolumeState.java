@@ -1,5 +1,6 @@
 package io.understudy.host.volume;
 
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,7 +16,7 @@ import java.util.OptionalInt;
  */
 public record VolumeState(
         boolean known,
-        Optional<String> problem,
+        Optional<Phrase> problem,
         long badSince,
         OptionalInt usedPercent,
         long latencyNanos) {

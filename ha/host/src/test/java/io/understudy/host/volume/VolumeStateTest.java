@@ -2,6 +2,7 @@ package io.understudy.host.volume;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -12,12 +13,12 @@ class VolumeStateTest {
     private static final Duration DELAY = Duration.ofSeconds(5);
     private static final long BAD_SINCE = -3;
 
-    private static VolumeState with(Optional<String> problem) {
+    private static VolumeState with(Optional<Phrase> problem) {
         return new VolumeState(true, problem, BAD_SINCE, OptionalInt.empty(), 0);
     }
 
     private static Optional<Duration> failsIn(Duration after) {
-        return with(Optional.of("No space left on device"))
+        return with(Optional.of(Phrase.plain("No space left on device")))
                 .failsIn(DELAY, BAD_SINCE + after.toNanos());
     }
 

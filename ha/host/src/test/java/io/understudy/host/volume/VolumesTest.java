@@ -11,6 +11,7 @@ import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.Spawner;
 import io.understudy.os.process.Account;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,8 +69,8 @@ class VolumesTest {
                         System::nanoTime,
                         new VolumeListener() {
                             @Override
-                            public void writable(String volume, Optional<String> problem) {
-                                heard.add(problem.orElse("writable"));
+                            public void writable(String volume, Optional<Phrase> problem) {
+                                heard.add(problem.orElse(Phrase.plain("writable")).toString());
                             }
 
                             @Override
@@ -149,8 +150,12 @@ class VolumesTest {
                             && handle.state().usedPercent().orElse(0) == 100;
                 });
         assertTrue(
-                handle.state().problem().orElseThrow().contains("No space left on device"),
-                () -> handle.state().problem().orElseThrow());
+                handle.state()
+                        .problem()
+                        .orElseThrow()
+                        .toString()
+                        .contains("No space left on device"),
+                () -> String.valueOf(handle.state().problem().orElseThrow()));
         Files.delete(filling);
         await(handle, true);
         Wait.until(
@@ -186,8 +191,8 @@ class VolumesTest {
         run(List.of("mount", "-o", "remount,ro", where.toString()));
         await(handle, false);
         assertTrue(
-                handle.state().problem().orElseThrow().contains("Read-only file system"),
-                () -> handle.state().problem().orElseThrow());
+                handle.state().problem().orElseThrow().toString().contains("Read-only file system"),
+                () -> String.valueOf(handle.state().problem().orElseThrow()));
     }
 
     /** As where it becomes read-only right after the write: what fails last says why. */
@@ -202,8 +207,12 @@ class VolumesTest {
         await(handle, false);
         run(List.of("chattr", "-a", where.toString()));
         assertTrue(
-                handle.state().problem().orElseThrow().contains("Operation not permitted"),
-                () -> handle.state().problem().orElseThrow());
+                handle.state()
+                        .problem()
+                        .orElseThrow()
+                        .toString()
+                        .contains("Operation not permitted"),
+                () -> String.valueOf(handle.state().problem().orElseThrow()));
     }
 
     @Test
@@ -216,8 +225,8 @@ class VolumesTest {
         try {
             await(handle, false);
             assertTrue(
-                    handle.state().problem().orElseThrow().contains("does not end"),
-                    () -> handle.state().problem().orElseThrow());
+                    handle.state().problem().orElseThrow().toString().contains("does not end"),
+                    () -> String.valueOf(handle.state().problem().orElseThrow()));
             TimeUnit.MILLISECONDS.sleep(500);
             assertEquals(1, writers(where), "one process hangs, no other is started");
         } finally {
@@ -242,7 +251,7 @@ class VolumesTest {
     void aVolumeThatIsNotThereIsBad() throws Exception {
         Volumes.Handle handle = watch(directory.resolve("nowhere"));
         await(handle, false);
-        assertTrue(handle.state().problem().orElseThrow().contains("No such file"));
+        assertTrue(handle.state().problem().orElseThrow().toString().contains("No such file"));
     }
 
     @Test

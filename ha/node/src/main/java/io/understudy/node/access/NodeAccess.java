@@ -12,6 +12,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.EventView;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.storage.replica.BaseBackups;
+import io.understudy.text.Phrase;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -135,10 +136,7 @@ public interface NodeAccess {
      * @param code with a text {@code event.CODE}
      */
     void tell(
-            Optional<InstanceName> instance,
-            String severity,
-            String code,
-            Map<String, String> details);
+            Optional<InstanceName> instance, String severity, String code, Map<String, ?> details);
 
     /**
      * Records a backup verification for the availability report.
@@ -146,7 +144,7 @@ public interface NodeAccess {
      * @param instance empty for a cluster backup
      * @param problem empty if it passed
      */
-    void backupVerified(Optional<InstanceName> instance, String backup, Optional<String> problem);
+    void backupVerified(Optional<InstanceName> instance, String backup, Optional<Phrase> problem);
 
     /** Returns the wall clock, for people. */
     Clock wall();

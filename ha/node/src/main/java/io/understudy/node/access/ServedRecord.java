@@ -4,6 +4,8 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +66,7 @@ public final class ServedRecord {
         InstanceName instance = configured.name();
         Lock lock = lock(instance).writeLock();
         if (!lock.tryLock(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IOException("a database of " + instance + " is still being replaced");
+            throw new PhrasedIOException(Phrase.of("host.being-replaced", instance));
         }
         try {
             forgetHandOver(instance);
@@ -93,7 +95,7 @@ public final class ServedRecord {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new IOException(file + " holds no epoch; restore the file or the disk", e);
+            throw new PhrasedIOException(Phrase.of("host.no-epoch", file), e);
         }
     }
 
@@ -139,7 +141,7 @@ public final class ServedRecord {
             throws IOException {
         Lock lock = lock(instance).readLock();
         if (!lock.tryLock()) {
-            throw new IOException(instance + " is starting on this node");
+            throw new PhrasedIOException(Phrase.of("host.starting-here", instance));
         }
         try {
             if (epoch(instance) == seen) {

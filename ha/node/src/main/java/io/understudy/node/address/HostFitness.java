@@ -20,16 +20,16 @@ public final class HostFitness {
     private HostFitness() {}
 
     /** Returns why the addresses could not come; empty if they could, or there are none. */
-    public static Optional<String> problem(
+    public static Optional<Phrase> problem(
             InstanceConfiguration instance, GuardLink guard, NodeName self) {
         if (instance.addresses().isEmpty()) {
             return Optional.empty();
         }
         if (!guard.guarded()) {
-            return Optional.of(Phrase.of("heard.no-guard").toString());
+            return Optional.of(Phrase.of("heard.no-guard"));
         }
         if (!VirtualAddresses.permitted()) {
-            return Optional.of(Phrase.of("heard.not-permitted").toString());
+            return Optional.of(Phrase.of("heard.not-permitted"));
         }
         return instance.virtualAddresses().stream()
                 .filter(a -> HostInterfaces.place(self, a).isEmpty())
@@ -37,11 +37,10 @@ public final class HostFitness {
                 .map(a -> noDevice(a, self));
     }
 
-    private static String noDevice(ConfiguredAddress address, NodeName self) {
+    private static Phrase noDevice(ConfiguredAddress address, NodeName self) {
         return address.deviceOn(self)
                 .map(device -> Phrase.of("heard.no-device", device, address))
-                .orElse(Phrase.of("heard.no-device-named", address))
-                .toString();
+                .orElse(Phrase.of("heard.no-device-named", address));
     }
 
     /** Returns the fact that keeps the instance from here; none where nothing is in the way. */
@@ -51,7 +50,7 @@ public final class HostFitness {
     }
 
     /** Returns a problem with the addresses as a failed critical check. */
-    static List<ServiceFacts> facts(Optional<String> problem) {
+    static List<ServiceFacts> facts(Optional<Phrase> problem) {
         return problem.map(
                         why ->
                                 List.of(

@@ -129,7 +129,10 @@ public final class VirtualAddresses {
                 last.flatMap(Confirmation::mac).orElse(null),
                 arrival.confirmed().map(c -> c.since(arrival.since()).toMillis()).orElse(null),
                 rival,
-                last.map(Confirmation::why).filter(why -> !why.isEmpty()).orElse(null));
+                last.map(Confirmation::why)
+                        .filter(why -> !why.isEmpty())
+                        .map(Phrase::plain)
+                        .orElse(null));
     }
 
     /** Returns what keeps the addresses from this host: nothing, or one failed fact. Any thread. */
@@ -139,7 +142,7 @@ public final class VirtualAddresses {
     }
 
     /** Returns a problem if addresses that were taken have been missing for too long. */
-    synchronized Optional<String> lost() {
+    synchronized Optional<Phrase> lost() {
         List<VirtualAddress> missing = here.keySet().stream().filter(a -> !isHere(a)).toList();
         if (missing.isEmpty()) {
             missingSince = OptionalLong.empty();
@@ -149,7 +152,7 @@ public final class VirtualAddresses {
         missingSince = OptionalLong.of(missingSince.orElse(now));
         return now - missingSince.getAsLong() < MISSING_LIMIT.toNanos()
                 ? Optional.empty()
-                : Optional.of(Phrase.of("heard.address-lost", list(missing)).toString());
+                : Optional.of(Phrase.of("heard.address-lost", list(missing)));
     }
 
     /** Has these ports open to other hosts only while the lease holds, whoever serves. */
@@ -163,11 +166,14 @@ public final class VirtualAddresses {
         if (ports.isEmpty()) {
             return Optional.empty();
         }
-        String problem = guard.guarded() ? guard.heard().ports() : "no guard listens";
-        String state = !problem.isEmpty() ? "OFF" : mayServe ? "OPEN" : "CLOSED";
-        return Optional.of(
-                new ClusterView.Ports(
-                        self.value(), ports, state, problem.isEmpty() ? null : problem));
+        Optional<Phrase> problem =
+                guard.guarded()
+                        ? Optional.of(guard.heard().ports())
+                                .filter(why -> !why.isEmpty())
+                                .map(Phrase::plain)
+                        : Optional.of(Phrase.of("host.no-guard-listens"));
+        String state = problem.isPresent() ? "OFF" : mayServe ? "OPEN" : "CLOSED";
+        return Optional.of(new ClusterView.Ports(self.value(), ports, state, problem.orElse(null)));
     }
 
     /** Has the wire asked who has the addresses, which are about to come; waits for nothing. */
@@ -197,27 +203,20 @@ public final class VirtualAddresses {
 
     private void take(List<ConfiguredAddress> known) throws AddressException, InterruptedException {
         if (!guard.guarded()) {
-            throw new AddressException(
-                    ("the addresses of %s are not installed: no guard would take them away with"
-                                    + " the lease; start the node by 'understudy node'")
-                            .formatted(instance));
+            throw new AddressException(Phrase.of("host.addresses-unguarded", instance));
         }
         List<VirtualAddress> wanted = awaitPlaces(known);
         if (wanted.size() < known.size()) {
             throw new AddressException(
-                    "this host has no interface for each of "
-                            + String.join(", ", configured.get().addresses())
-                            + "; bring it up, or change the group file");
+                    Phrase.of(
+                            "host.no-interface", String.join(", ", configured.get().addresses())));
         }
         guard.addresses(instance, wanted);
         List<VirtualAddress> missing = await(wanted, true);
         if (!missing.isEmpty()) {
             guard.noAddresses(instance);
             throw new AddressException(
-                    ("the guard could not install %s within %s ms; does the interface exist on"
-                                    + " this host, and may the node change addresses (CAP_NET_ADMIN)?"
-                                    + " The launcher's log names the cause")
-                            .formatted(list(missing), LIMIT.toMillis()));
+                    Phrase.of("host.address-late", list(missing), LIMIT.toMillis()));
         }
         // The guard announces an address when it installs it.
         Moment now = new Moment(nanos.getAsLong());
@@ -285,8 +284,7 @@ public final class VirtualAddresses {
                 known.stream().flatMap(a -> formerCard(a).or(() -> card(a)).stream()).toList();
         List<VirtualAddress> left = await(wanted, false);
         if (!left.isEmpty()) {
-            throw new AddressException(
-                    list(left) + " is still on this host; check 'ip address' and remove it");
+            throw new AddressException(Phrase.of("host.address-remains", list(left)));
         }
     }
 

@@ -8,6 +8,7 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.arbiter.AddressProbe;
 import io.understudy.host.arbiter.Share;
+import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,10 +47,10 @@ final class ArbiterCalls implements ArbiterPeer {
                         return new Owner(
                                 share.get()
                                         .orElseThrow(
-                                                () -> new PeerRefusal("This node has no share."))
+                                                () -> new PeerRefusal(Phrase.of("peer.no-share")))
                                         .race(request.body().id()));
                     } catch (PhrasedIOException e) {
-                        throw new PeerRefusal(e.getMessage());
+                        throw new PeerRefusal(Phrase.cause(e));
                     }
                 });
     }

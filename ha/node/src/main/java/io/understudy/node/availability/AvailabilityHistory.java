@@ -9,6 +9,7 @@ import io.understudy.core.view.EventView;
 import io.understudy.core.view.LagSample;
 import io.understudy.node.availability.HistoryEntry.Kind;
 import io.understudy.node.face.Availability;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -131,7 +132,7 @@ public final class AvailabilityHistory implements Availability {
      * @param instance empty for a cluster backup
      * @param problem empty if it passed
      */
-    public void verified(Optional<InstanceName> instance, String backup, Optional<String> problem) {
+    public void verified(Optional<InstanceName> instance, String backup, Optional<Phrase> problem) {
         long now = wall.millis();
         store.add(
                 new HistoryEntry(
@@ -141,8 +142,12 @@ public final class AvailabilityHistory implements Availability {
                         now,
                         now,
                         cut(backup),
-                        problem.map(text -> text.isEmpty() ? "-" : cut(text)).orElse(""),
-                        0));
+                        problem.map(Phrase::toString)
+                                .map(text -> text.isEmpty() ? "-" : cut(text))
+                                .orElse(""),
+                        0,
+                        problem.filter(why -> cut(why.toString()).equals(why.toString()))
+                                .orElse(null)));
     }
 
     private static String cut(String text) {

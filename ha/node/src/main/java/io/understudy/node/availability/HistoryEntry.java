@@ -1,10 +1,15 @@
 package io.understudy.node.availability;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.understudy.text.LegacyMessages;
+import io.understudy.text.Phrase;
+
 /**
  * One record of the history. Only {@code to} and {@code value} ever change, and they only grow, so
  * nodes may merge their records in any order. Texts that do not apply are empty.
  *
  * @param node who recorded it
+ * @param message the code of a detail that is a message; else null
  * @param from wall time in milliseconds, like {@code to}
  */
 record HistoryEntry(
@@ -15,7 +20,8 @@ record HistoryEntry(
         long to,
         String subject,
         String detail,
-        long value) {
+        long value,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Phrase message) {
 
     /** What an entry says. Where the first four overlap, the earlier one counts. */
     enum Kind {
@@ -42,6 +48,23 @@ record HistoryEntry(
         subject = subject.intern();
     }
 
+    HistoryEntry(
+            Kind kind,
+            String instance,
+            String node,
+            long from,
+            long to,
+            String subject,
+            String detail,
+            long value) {
+        this(kind, instance, node, from, to, subject, detail, value, null);
+    }
+
+    /** Returns the detail as a message. A released version has stored only English. */
+    Phrase problem() {
+        return message != null && message.known() ? message : LegacyMessages.parse(detail);
+    }
+
     /** Returns an entry that has neither detail nor value. */
     static HistoryEntry span(
             Kind kind, String instance, String node, long from, long to, String subject) {
@@ -63,6 +86,7 @@ record HistoryEntry(
                 Math.max(to, end),
                 subject,
                 detail,
-                Math.max(value, amount));
+                Math.max(value, amount),
+                message);
     }
 }

@@ -127,7 +127,7 @@ final class ReportCalculator {
                                         e.instance().isEmpty() ? null : e.instance(),
                                         e.subject(),
                                         e.detail().isEmpty(),
-                                        e.detail().isEmpty() ? null : e.detail()))
+                                        e.detail().isEmpty() ? null : e.problem()))
                 .toList();
     }
 }

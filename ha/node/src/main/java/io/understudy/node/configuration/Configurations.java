@@ -319,7 +319,7 @@ public final class Configurations {
                                                         "node",
                                                         n.node().value(),
                                                         "problem",
-                                                        n.text().toString()))));
+                                                        n.text()))));
         found.notAsked().forEach(n -> notices.add(notice("HOST_NOT_CHECKED", n)));
         return notices;
     }
@@ -390,7 +390,7 @@ public final class Configurations {
     }
 
     /** Returns what the operator should know beside the differences. */
-    static Sentence notice(String key, Map<String, String> values) {
+    static Sentence notice(String key, Map<String, ?> values) {
         String text = Messages.in(Locale.ENGLISH).text("notice." + key, values);
         return new Sentence("notice." + key, values, text);
     }

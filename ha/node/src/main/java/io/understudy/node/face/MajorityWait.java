@@ -59,6 +59,6 @@ public final class MajorityWait {
                                 cause instanceof NoQuorumException
                                         ? ErrorCode.NO_MAJORITY
                                         : ErrorCode.OUTCOME_UNKNOWN,
-                                Phrase.of("no-majority-because", cause.getMessage())));
+                                Phrase.of("no-majority-because", cause)));
     }
 }

@@ -28,6 +28,7 @@ import io.understudy.node.face.Events;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.text.Messages;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -67,7 +68,7 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
     }
 
     public void tell(InstanceName instance, Effect.Tell tell) {
-        Map<String, String> details = new HashMap<>(tell.details());
+        Map<String, Object> details = new HashMap<>(tell.details());
         if (FAILURES.contains(tell.code())) {
             details.putAll(changes.before(instance));
         }
@@ -139,12 +140,12 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
         append(instance, "FILES_SET_ASIDE", "WARNING", Map.of("node", here, "path", directory));
     }
 
-    public void addressesPossible(InstanceName instance, Optional<String> problem) {
+    public void addressesPossible(InstanceName instance, Optional<Phrase> problem) {
         append(
                 instance,
                 problem.isPresent() ? "ADDRESSES_IMPOSSIBLE" : "ADDRESSES_POSSIBLE",
                 problem.isPresent() ? "ALARM" : "INFO",
-                Map.of("node", here, "why", problem.orElse("")));
+                Map.of("node", here, "why", problem.orElse(Phrase.plain(""))));
     }
 
     /** An address that is here is found on another member, where it was configured by hand. */
@@ -197,7 +198,7 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
                         "when", rival.before() ? "BEFORE" : "SINCE"));
     }
 
-    public void portsNotGuarded(InstanceName instance, List<Integer> ports, String why) {
+    public void portsNotGuarded(InstanceName instance, List<Integer> ports, Phrase why) {
         append(
                 instance,
                 "PORTS_NOT_GUARDED",
@@ -222,7 +223,7 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
                         "node", here,
                         "service", facts.name(),
                         "times", Integer.toString(times),
-                        "why", facts.endings().map(Endings::last).orElse("-")));
+                        "why", facts.endings().map(Endings::last).orElse(Phrase.plain("-"))));
     }
 
     /**
@@ -242,7 +243,7 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
                         "cause", cause.orElse("OFF")));
     }
 
-    public void hookFailed(InstanceConfiguration instance, String hook, String why) {
+    public void hookFailed(InstanceConfiguration instance, String hook, Phrase why) {
         append(
                 instance.name(),
                 "HOOK_FAILED",
@@ -251,14 +252,14 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
     }
 
     @Override
-    public void writable(String directory, Optional<String> problem) {
+    public void writable(String directory, Optional<Phrase> problem) {
         append(
                 problem.isPresent() ? "VOLUME_FAILED" : "VOLUME_MENDED",
                 problem.isPresent() ? "ALARM" : "INFO",
                 Map.of(
                         "node", here,
                         "directory", directory,
-                        "why", problem.orElse("")));
+                        "why", problem.orElse(Phrase.plain(""))));
     }
 
     @Override
@@ -349,30 +350,27 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
     }
 
     /** Tells of what this node cannot do any more; {@code details} lacks its name. */
-    public void alarm(String code, Map<String, String> details) {
+    public void alarm(String code, Map<String, ?> details) {
         append(code, "ALARM", withNode(details));
     }
 
-    private Map<String, String> withNode(Map<String, String> details) {
-        Map<String, String> all = new HashMap<>(details);
+    private Map<String, ?> withNode(Map<String, ?> details) {
+        Map<String, Object> all = new HashMap<>(details);
         all.put("node", here);
         return all;
     }
 
-    private void append(String code, String severity, Map<String, String> details) {
+    private void append(String code, String severity, Map<String, ?> details) {
         append(Optional.empty(), code, severity, details);
     }
 
     private void append(
-            InstanceName instance, String code, String severity, Map<String, String> details) {
+            InstanceName instance, String code, String severity, Map<String, ?> details) {
         append(Optional.of(instance), code, severity, details);
     }
 
     public void append(
-            Optional<InstanceName> instance,
-            String code,
-            String severity,
-            Map<String, String> details) {
+            Optional<InstanceName> instance, String code, String severity, Map<String, ?> details) {
         String sentence = words.event(code, instance, details);
         LOG.log(
                 severity.equals("INFO") ? System.Logger.Level.INFO : System.Logger.Level.WARNING,

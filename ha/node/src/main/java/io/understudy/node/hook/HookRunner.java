@@ -10,6 +10,8 @@ import io.understudy.host.child.Children;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.Launch;
 import io.understudy.os.process.CommandResult;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -38,7 +40,7 @@ public record HookRunner(
          * @param hook its moment, as a group file has it
          * @param why one clause
          */
-        void failed(InstanceConfiguration instance, String hook, String why);
+        void failed(InstanceConfiguration instance, String hook, Phrase why);
     }
 
     /**
@@ -53,13 +55,16 @@ public record HookRunner(
         if (hook.isEmpty()) {
             return;
         }
-        Optional<String> why = failure(instance, hook.get(), epoch);
+        Optional<Phrase> why = failure(instance, hook.get(), epoch);
         if (why.isPresent()) {
             listener.failed(instance, word(moment), why.get());
             if (hook.get().required()) {
-                throw new IOException(
-                        "the required hook %s of %s failed: %s"
-                                .formatted(word(moment), instance.name(), why.get()));
+                throw new PhrasedIOException(
+                        Phrase.of(
+                                "host.required-hook-failed",
+                                word(moment),
+                                instance.name(),
+                                why.get()));
             }
         }
     }
@@ -78,7 +83,7 @@ public record HookRunner(
         try {
             workers.execute(() -> runAlone(instance, moment, epoch));
         } catch (RejectedExecutionException stopping) {
-            listener.failed(instance, word(moment), "the node is stopping or overloaded");
+            listener.failed(instance, word(moment), Phrase.of("host.stopping-or-overloaded"));
         }
     }
 
@@ -92,7 +97,7 @@ public record HookRunner(
         }
     }
 
-    private Optional<String> failure(InstanceConfiguration instance, Hook hook, Epoch epoch)
+    private Optional<Phrase> failure(InstanceConfiguration instance, Hook hook, Epoch epoch)
             throws InterruptedException {
         long began = System.nanoTime();
         try {
@@ -106,13 +111,14 @@ public record HookRunner(
                     (System.nanoTime() - began) / 1_000_000,
                     cut(result.output()));
             if (result.timedOut()) {
-                return Optional.of("it had not ended after " + hook.limit().toMillis() + " ms");
+                return Optional.of(Phrase.of("host.hook-late", hook.limit().toMillis()));
             }
             return result.succeeded()
                     ? Optional.empty()
-                    : Optional.of("status " + result.status() + " " + result.lastLine());
+                    : Optional.of(
+                            Phrase.of("host.hook-status", result.status(), result.lastLine()));
         } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(Phrase.cause(e));
         }
     }
 

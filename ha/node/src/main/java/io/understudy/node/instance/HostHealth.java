@@ -40,7 +40,7 @@ public final class HostHealth {
     private final List<String> javaAtStart;
     private final Probe probe;
     private volatile boolean javaUpdated;
-    private volatile Optional<String> problem = Optional.empty();
+    private volatile Optional<Phrase> problem = Optional.empty();
 
     // Used by the checking thread only.
     private long checks;
@@ -84,7 +84,7 @@ public final class HostHealth {
             problem = Optional.empty();
         } catch (IOException e) {
             if (++failures == FAILURES_TO_REPORT) {
-                problem = Optional.of(Phrase.of("heard.no-processes", e.getMessage()).toString());
+                problem = Optional.of(Phrase.of("heard.no-processes", e));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -108,14 +108,14 @@ public final class HostHealth {
                                         ServiceCondition.FAILED,
                                         why)));
         if (javaUpdated) {
-            String why = Phrase.of("heard.java-updated", javaHome).toString();
+            Phrase why = Phrase.of("heard.java-updated", javaHome);
             facts.add(fact(ServiceFacts.JAVA, false, ServiceCondition.RUNNING, why));
         }
         return facts;
     }
 
     private static ServiceFacts fact(
-            String name, boolean critical, ServiceCondition condition, String why) {
+            String name, boolean critical, ServiceCondition condition, Phrase why) {
         return new ServiceFacts(name, critical, condition, 0, Optional.empty(), Optional.of(why));
     }
 

@@ -40,6 +40,7 @@ import io.understudy.storage.replica.StaleEpochException;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -286,7 +287,7 @@ public final class InstanceParts implements AutoCloseable {
         if (outcome != StepOutcome.DONE && usersNotTaken(step)) {
             outcome = StepOutcome.USERS_NOT_TAKEN;
         }
-        Optional<String> why =
+        Optional<Phrase> why =
                 outcome == StepOutcome.DONE
                         ? Optional.empty()
                         : Optional.of(StepProblem.of(step, outcome, services(), settings.timers()));
@@ -300,7 +301,7 @@ public final class InstanceParts implements AutoCloseable {
         return new Event.StepEnded(
                 step.ticket(),
                 problem.isPresent() ? StepOutcome.FAILED : StepOutcome.DONE,
-                problem.map(Phrase::toString));
+                problem);
     }
 
     /** Does the part of a step that starts no database and no service, and so accepts no write. */
@@ -422,7 +423,8 @@ public final class InstanceParts implements AutoCloseable {
             throws InterruptedException, IOException, AddressException {
         for (ServiceFacts volume : volumes.facts()) {
             if (volume.critical() && volume.condition() == ServiceCondition.FAILED) {
-                throw new IOException(volume.problem().orElse(volume.name() + " has failed"));
+                throw new PhrasedIOException(
+                        volume.problem().orElse(Phrase.of("host.has-failed", volume.name())));
             }
         }
         made.served().beginning(instance(), epoch);
@@ -524,7 +526,7 @@ public final class InstanceParts implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         NotPromotedException(DatabaseException cause) {
-            super(cause.getMessage(), cause);
+            super(Phrase.cause(cause), cause);
         }
     }
 
@@ -569,7 +571,7 @@ public final class InstanceParts implements AutoCloseable {
         return complete ? StepOutcome.DONE : StepOutcome.FAILED;
     }
 
-    private Optional<String> diskProblem() {
+    private Optional<Phrase> diskProblem() {
         return volumes.state(ServiceFacts.DATA_VOLUME).flatMap(VolumeState::problem);
     }
 

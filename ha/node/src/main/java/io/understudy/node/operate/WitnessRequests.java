@@ -22,7 +22,7 @@ public record WitnessRequests(
     @Override
     public WitnessView witness() {
         MembershipPhase phase = membership.phase();
-        String waitingFor = membership.waitingFor().map(Phrase::toString).orElse(null);
+        Phrase waitingFor = membership.waitingFor().orElse(null);
         return phase == membership.phase() ? new WitnessView(phase.name(), waitingFor) : witness();
     }
 

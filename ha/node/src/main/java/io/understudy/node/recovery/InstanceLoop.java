@@ -23,6 +23,7 @@ import io.understudy.node.instance.InstanceParts;
 import io.understudy.node.instance.StepProblem;
 import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class InstanceLoop implements AutoCloseable {
     private volatile Recovery recovery;
     private ScheduledFuture<?> wake;
     private volatile Situation situation;
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<Phrase> trouble = Optional.empty();
     private boolean closed;
     private volatile boolean toldFree;
 
@@ -84,9 +85,7 @@ public final class InstanceLoop implements AutoCloseable {
     private Event.StepEnded carryOut(Effect.Execute step) throws Exception {
         if (step.step() == Step.DATABASE_STANDBY && !around.casting().mayFollowPeer()) {
             return new Event.StepEnded(
-                    step.ticket(),
-                    StepOutcome.FAILED,
-                    Optional.of("the two nodes have not rejoined yet"));
+                    step.ticket(), StepOutcome.FAILED, Optional.of(Phrase.of("host.not-rejoined")));
         }
         if (step.step() == Step.DATABASE_STANDBY && situation.rebuildRequested()) {
             parts.instance().databases().forEach(one -> parts.engine(one.name()).requestRebuild());
@@ -118,7 +117,7 @@ public final class InstanceLoop implements AutoCloseable {
     }
 
     /** Returns why something failed here last; it may have been mended since. */
-    Optional<String> trouble() {
+    Optional<Phrase> trouble() {
         return trouble;
     }
 

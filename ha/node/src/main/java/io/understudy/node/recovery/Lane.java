@@ -5,6 +5,7 @@ import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
 import io.understudy.node.instance.StepProblem;
+import io.understudy.text.Phrase;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -116,12 +117,10 @@ final class Lane {
                             ? new Event.StepEnded(
                                     step.ticket(),
                                     StepOutcome.FAILED,
-                                    Optional.of(
-                                            "the lease had run out before %s began"
-                                                    .formatted(step.step())))
+                                    Optional.of(Phrase.of("host.lease-over-before", step.step())))
                             : work.carryOut(step);
         } catch (InterruptedException e) {
-            end = unknown(step, step.step() + " was cut short");
+            end = unknown(step, Phrase.of("host.cut-short", step.step()));
         } catch (Exception e) {
             end = unknown(step, StepProblem.of(e));
             LOG.log(
@@ -145,7 +144,7 @@ final class Lane {
         next();
     }
 
-    private static Event.StepEnded unknown(Effect.Execute step, String why) {
+    private static Event.StepEnded unknown(Effect.Execute step, Phrase why) {
         return new Event.StepEnded(step.ticket(), StepOutcome.UNKNOWN, Optional.of(why));
     }
 }

@@ -7,6 +7,7 @@ import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
 import io.understudy.node.access.LastCopy;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -33,7 +34,7 @@ final class LastCopySteps {
         try {
             LastCopy copy =
                     copier.orElseThrow(
-                            () -> new IOException(Phrase.of("heard.last-copy-early").toString()));
+                            () -> new PhrasedIOException(Phrase.of("heard.last-copy-early")));
             if (step.step() == Step.LAST_COPY_CHECK) {
                 copy.check(instance);
             } else {
@@ -42,7 +43,7 @@ final class LastCopySteps {
             return new Event.StepEnded(step.ticket(), StepOutcome.DONE, Optional.empty());
         } catch (IOException e) {
             return new Event.StepEnded(
-                    step.ticket(), StepOutcome.FAILED, Optional.ofNullable(e.getMessage()));
+                    step.ticket(), StepOutcome.FAILED, Optional.of(Phrase.cause(e)));
         } finally {
             operations.progress(instance.value(), null);
         }

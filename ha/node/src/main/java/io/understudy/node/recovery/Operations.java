@@ -6,7 +6,6 @@ import io.understudy.core.recovery.Refusal;
 import io.understudy.core.view.OperationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.report.PeerProblem;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,22 +77,19 @@ public final class Operations {
 
     /** Notes a step on the way, for every request about the instance that runs. */
     synchronized void told(String instance, Effect.Tell tell) {
-        Optional<String> why = PeerProblem.why(tell);
+        Optional<Phrase> why = PeerProblem.why(tell);
         for (Entry entry : entries.values()) {
             if (entry.state.equals("RUNNING") && entry.instance.equals(instance)) {
                 entry.phases.add(new OperationView.Phase(tell.code().name(), since(entry)));
                 if (tell.code() == EventCode.MOVE_WAITING) {
-                    entry.progress = LegacyMessages.parse(tell.details().get("why"));
+                    entry.progress = tell.why().orElse(null);
                 } else if (tell.details().containsKey("to")) {
                     // The move has gone on, or has been given up.
                     entry.progress = null;
                 }
                 if (why.isPresent()) {
                     entry.problem =
-                            Phrase.of(
-                                    "on-node-said",
-                                    tell.details().get("node"),
-                                    LegacyMessages.parse(why.get()));
+                            Phrase.of("on-node-said", tell.details().get("node"), why.get());
                 }
             }
         }
@@ -127,7 +123,7 @@ public final class Operations {
      * @param elsewhere says of an instance what has failed on its other node, if something has
      */
     synchronized void conclude(
-            Effect.Conclude conclude, Function<String, Optional<String>> elsewhere) {
+            Effect.Conclude conclude, Function<String, Optional<Phrase>> elsewhere) {
         Entry entry = entries.get(conclude.id());
         if (entry == null || !entry.state.equals("RUNNING")) {
             return;
@@ -156,7 +152,7 @@ public final class Operations {
             } else if (late) {
                 Optional<Phrase> problem =
                         Optional.ofNullable(entry.problem)
-                                .or(() -> elsewhere.apply(entry.instance).map(Phrase::plain));
+                                .or(() -> elsewhere.apply(entry.instance));
                 said = problem.isPresent() ? Phrase.of("pair", said, problem.get()) : said;
             }
             entry.message = said;

@@ -41,6 +41,7 @@ import io.understudy.node.report.PeerProblem;
 import io.understudy.node.report.ReadReports;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Replica;
+import io.understudy.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -432,7 +433,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     }
 
     /** The failure that the other node of an instance reports. */
-    Optional<String> trouble(String instance) {
+    Optional<Phrase> trouble(String instance) {
         return loop(InstanceName.of(instance))
                 .map(loop -> loop.settings().peer())
                 .flatMap(

@@ -4,6 +4,8 @@ import io.understudy.core.recovery.Phase;
 import io.understudy.core.state.NodePhase;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.DirectoryView;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 
@@ -60,7 +62,7 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
             Long givingMillis,
             Long givingDecidedMillis,
             List<ClusterView.Waiting> waiting,
-            String trouble,
+            @EnglishInJson Phrase trouble,
             List<String> stops,
             List<DirectoryView> files,
             Boolean frozen) {

@@ -4,6 +4,7 @@ import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.EventCode;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.view.ClusterView;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,14 +16,12 @@ public final class PeerProblem {
     private PeerProblem() {}
 
     /** Returns the reason of a failure that an event tells; empty: it tells of none. */
-    public static Optional<String> why(Effect.Tell tell) {
-        return tell.code().severity() == EventCode.Severity.INFO
-                ? Optional.empty()
-                : Optional.ofNullable(tell.details().get("why"));
+    public static Optional<Phrase> why(Effect.Tell tell) {
+        return tell.code().severity() == EventCode.Severity.INFO ? Optional.empty() : tell.why();
     }
 
     /** Returns the reason of the last failure that a decision tells; empty: it tells of none. */
-    public static Optional<String> newest(List<Effect> effects) {
+    public static Optional<Phrase> newest(List<Effect> effects) {
         return effects.stream()
                 .filter(Effect.Tell.class::isInstance)
                 .flatMap(effect -> why((Effect.Tell) effect).stream())
@@ -30,29 +29,31 @@ public final class PeerProblem {
     }
 
     /** Returns the sentence; empty where nothing failed, or the report names nothing. */
-    public static Optional<String> of(String node, NodeReport.OfInstance report) {
+    public static Optional<Phrase> of(String node, NodeReport.OfInstance report) {
         if (!report.failed()) {
             return Optional.empty();
         }
         if (report.trouble() != null) {
-            return Optional.of("On " + node + ": " + report.trouble());
+            return Optional.of(Phrase.of("on-node-said", node, report.trouble()));
         }
         // A node of an earlier version only has what still stands at its services.
-        List<String> found = new ArrayList<>();
+        List<Phrase> found = new ArrayList<>();
         for (ClusterView.Database d : report.databases()) {
             if (d.problem() != null) {
-                found.add(d.name() + ": " + d.problem());
+                found.add(Phrase.of("storage.failed", d.name(), d.problem()));
             }
         }
         for (ClusterView.Service s : report.services()) {
             boolean down = report.phase() == Phase.ACTIVE && !s.condition().equals("RUNNING");
             if (s.critical() && !s.byHand() && (down || s.condition().equals("FAILED"))) {
                 String how = s.condition().toLowerCase(Locale.ROOT);
-                found.add(s.name() + ": " + (s.problem() == null ? how : s.problem()));
+                found.add(
+                        Phrase.of(
+                                "storage.failed",
+                                s.name(),
+                                s.problem() == null ? how : s.problem()));
             }
         }
-        return found.isEmpty()
-                ? Optional.empty()
-                : Optional.of("On " + node + ": " + String.join("; ", found));
+        return Phrase.list(found).map(all -> Phrase.of("on-node-said", node, all));
     }
 }

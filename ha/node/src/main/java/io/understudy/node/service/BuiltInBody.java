@@ -165,19 +165,18 @@ final class BuiltInBody implements ServiceBody {
     }
 
     @Override
-    public Optional<String> ended() {
+    public Optional<Phrase> ended() {
         return process.ended().map(this::withCause);
     }
 
-    private String withCause(String ending) {
+    private Phrase withCause(Phrase ending) {
         int status =
                 recognized || answered
                         ? ServiceEnd.in(ending).map(ServiceEnd::status).orElse(0)
                         : 0;
         return switch (status) {
-            case OUT_OF_MEMORY -> Phrase.of("heard.health-out-of-memory").toString();
-            case ServiceEnd.PORT_UNAVAILABLE ->
-                    Phrase.of("heard.health-port-unavailable").toString();
+            case OUT_OF_MEMORY -> Phrase.of("heard.health-out-of-memory");
+            case ServiceEnd.PORT_UNAVAILABLE -> Phrase.of("heard.health-port-unavailable");
             default -> ending;
         };
     }

@@ -2,6 +2,8 @@ package io.understudy.node.service;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -113,13 +115,10 @@ final class HostNames {
         try {
             return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new IOException(
-                    "the name " + host + " does not resolve; use an IP address instead", e);
+            throw new PhrasedIOException(Phrase.of("service.name-unresolved", host), e);
         } catch (TimeoutException e) {
-            throw new IOException(
-                    ("no name server answered within %s ms for %s; use an IP address instead")
-                            .formatted(limit.toMillis(), host),
-                    e);
+            throw new PhrasedIOException(
+                    Phrase.of("service.name-server-late", limit.toMillis(), host), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("looking up " + host, e);

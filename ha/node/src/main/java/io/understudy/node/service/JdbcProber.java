@@ -59,7 +59,7 @@ public final class JdbcProber implements AutoCloseable {
             answer.cancel(true);
             return ProbeResult.bad(Phrase.of("heard.jdbc-late", probe.url(), limit.toMillis()));
         } catch (ExecutionException e) {
-            return ProbeResult.bad("JDBC probe of " + probe.url() + ": " + Trouble.of(e));
+            return ProbeResult.bad(Phrase.of("service.jdbc-probe", probe.url(), Trouble.of(e)));
         }
     }
 

@@ -70,7 +70,7 @@ final class OcfBody implements ServiceBody {
         Duration limit = shorter(metadata.timeout("start"), timers.startLimit());
         CommandResult result = act(asOf, "start", limit, true);
         if (!result.succeeded()) {
-            throw new IOException(said("start", result, limit));
+            throw new PhrasedIOException(said("start", result, limit));
         }
         daemons = group.populated();
     }
@@ -84,7 +84,7 @@ final class OcfBody implements ServiceBody {
             return;
         }
         if (OcfCode.refuses(found)) {
-            throw new IOException(said("monitor", found, limit));
+            throw new PhrasedIOException(said("monitor", found, limit));
         }
         if (found.succeeded() && !group.populated()) {
             LOG.log(
@@ -97,12 +97,12 @@ final class OcfBody implements ServiceBody {
     }
 
     @Override
-    public Optional<String> ended() {
+    public Optional<Phrase> ended() {
         if (!touched) {
-            return Optional.of("it is not started");
+            return Optional.of(Phrase.of("service.not-started"));
         }
         return daemons && !group.populated()
-                ? Optional.of("all of its processes are gone")
+                ? Optional.of(Phrase.of("service.processes-gone"))
                 : Optional.empty();
     }
 
@@ -117,7 +117,7 @@ final class OcfBody implements ServiceBody {
                     ? ProbeResult.GOOD
                     : ProbeResult.bad(said("monitor", result, own));
         } catch (IOException e) {
-            return ProbeResult.bad(e.getMessage());
+            return ProbeResult.bad(Phrase.cause(e));
         }
     }
 
@@ -148,9 +148,8 @@ final class OcfBody implements ServiceBody {
                             ? "the agent reports stopped, but processes are still running"
                             : said("stop", result, own));
             if (!group.kill(KILL_LIMIT)) {
-                throw new IOException(
-                        "processes %s of service '%s' cannot be killed; restart the host"
-                                .formatted(group.processes(), service.name()));
+                throw new PhrasedIOException(
+                        Phrase.of("service.processes-alive", group.processes(), service.name()));
             }
         }
         if (result.succeeded()) {
@@ -159,13 +158,12 @@ final class OcfBody implements ServiceBody {
         Duration look = shorter(metadata.timeout("monitor"), CLEAN_LIMIT);
         CommandResult after = act(asOf, "monitor", look, false);
         if (!OcfCode.NOT_RUNNING.is(after)) {
-            throw new IOException(
-                    ("service '%s' could not be stopped: %s; then %s; stop it by hand, this"
-                                    + " node keeps the lease until then")
-                            .formatted(
-                                    service.name(),
-                                    said("stop", result, own),
-                                    said("monitor", after, look)));
+            throw new PhrasedIOException(
+                    Phrase.of(
+                            "service.not-stopped",
+                            service.name(),
+                            said("stop", result, own),
+                            said("monitor", after, look)));
         }
     }
 
@@ -210,8 +208,8 @@ final class OcfBody implements ServiceBody {
         return result;
     }
 
-    private String said(String action, CommandResult result, Duration limit) {
-        return OcfCode.said(agent, action, result, limit).toString();
+    private Phrase said(String action, CommandResult result, Duration limit) {
+        return OcfCode.said(agent, action, result, limit);
     }
 
     private static Duration shorter(Duration a, Duration b) {

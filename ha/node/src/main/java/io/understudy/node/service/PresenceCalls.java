@@ -5,6 +5,8 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.json.Json;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -139,8 +141,8 @@ final class PresenceCalls {
     private static HomeReply reply(HttpResponse<byte[]> answer) {
         try {
             if (answer.statusCode() != 200) {
-                throw new IOException(
-                        "the presence service answers with status " + answer.statusCode());
+                throw new PhrasedIOException(
+                        Phrase.of("service.presence-status", answer.statusCode()));
             }
             return Json.LENIENT.readValue(answer.body(), HomeReply.class);
         } catch (IOException e) {

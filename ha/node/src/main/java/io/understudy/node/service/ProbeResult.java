@@ -7,10 +7,12 @@ import io.understudy.text.Phrase;
  *
  * @param problem one sentence; empty if there is nothing to report
  */
-public record ProbeResult(Outcome outcome, String problem) {
+public record ProbeResult(Outcome outcome, Phrase problem) {
+
+    private static final Phrase NONE = Phrase.plain("");
 
     /** The service works. */
-    public static final ProbeResult GOOD = new ProbeResult(Outcome.GOOD, "");
+    public static final ProbeResult GOOD = new ProbeResult(Outcome.GOOD, NONE);
 
     /** Whether the service works, and whether a restart may help if it does not. */
     public enum Outcome {
@@ -24,22 +26,22 @@ public record ProbeResult(Outcome outcome, String problem) {
         BAD
     }
 
+    /** Returns whether there is something to report. */
+    public boolean hasProblem() {
+        return !problem.equals(NONE);
+    }
+
     /** Returns whether the service works. */
     public boolean good() {
         return outcome == Outcome.GOOD;
     }
 
-    /** The same, in words that people read in their own language. */
-    static ProbeResult bad(Phrase problem) {
-        return bad(problem.toString());
-    }
-
     /** The service does not work, because of {@code problem}. */
-    public static ProbeResult bad(String problem) {
+    public static ProbeResult bad(Phrase problem) {
         return new ProbeResult(Outcome.BAD, problem);
     }
 
     static ProbeResult of(Outcome outcome, Phrase problem) {
-        return new ProbeResult(outcome, problem.toString());
+        return new ProbeResult(outcome, problem);
     }
 }

@@ -6,6 +6,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.host.process.Child;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,21 +46,21 @@ final class ProcessBody implements ServiceBody {
     }
 
     @Override
-    public Optional<String> ended() {
+    public Optional<Phrase> ended() {
         Optional<Child> now = child;
         if (now.isEmpty()) {
-            return Optional.of(Phrase.of("heard.process-gone").toString());
+            return Optional.of(Phrase.of("heard.process-gone"));
         }
         return now.filter(Child::isOver).map(ProcessBody::ending);
     }
 
     /** One that ends well has often only started the service: the mend is said with it. */
-    private static String ending(Child ended) {
-        String status = ServiceEnd.said(ended.exitStatus());
+    private static Phrase ending(Child ended) {
+        Phrase status = ServiceEnd.said(ended.exitStatus());
         if (!ended.leftBehind().isEmpty()) {
-            return Phrase.of("heard.background", status).toString();
+            return Phrase.of("heard.background", status);
         }
-        return ended.exitStatus() == 0 ? Phrase.of("heard.foreground", status).toString() : status;
+        return ended.exitStatus() == 0 ? Phrase.of("heard.foreground", status) : status;
     }
 
     @Override
@@ -95,9 +96,8 @@ final class ProcessBody implements ServiceBody {
                         service.name(),
                         Long.toString(now.get().pid()));
             } else if (now.get().isAlive()) {
-                throw new IOException(
-                        "service '%s' (process %s) cannot be killed; restart the host"
-                                .formatted(service.name(), now.get().pid()));
+                throw new PhrasedIOException(
+                        Phrase.of("service.process-alive", service.name(), now.get().pid()));
             }
         }
         if (now.isPresent()) {
@@ -110,9 +110,11 @@ final class ProcessBody implements ServiceBody {
     /** Also of one that ended by itself a moment ago. */
     private void endLeftBehind(Child ended) throws IOException, InterruptedException {
         if (!ended.enclosure().kill(LEFT_LIMIT)) {
-            throw new IOException(
-                    "processes %s that service '%s' started cannot be killed; restart the host"
-                            .formatted(ended.enclosure().processes(), service.name()));
+            throw new PhrasedIOException(
+                    Phrase.of(
+                            "service.children-alive",
+                            ended.enclosure().processes(),
+                            service.name()));
         }
     }
 

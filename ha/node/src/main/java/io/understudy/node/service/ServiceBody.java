@@ -1,6 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ interface ServiceBody {
     void start(Epoch asOf) throws IOException, InterruptedException;
 
     /** Says why it no longer runs, where that is known without asking; never blocks. */
-    Optional<String> ended();
+    Optional<Phrase> ended();
 
     /** Returns whether {@link #ended} would say why. */
     default boolean hasEnded() {

@@ -130,7 +130,7 @@ record ServiceCommands(
             throw new PhrasedIOException(
                     result.timedOut()
                             ? Phrase.of("agent-late", agent.name(), limit.toSeconds())
-                            : Phrase.of("agent-undescribed", agent.name(), e.getMessage()));
+                            : Phrase.of("agent-undescribed", agent.name(), e));
         }
     }
 

@@ -139,7 +139,7 @@ final class ServiceProber {
                             : Phrase.of(
                                     "heard.command-status-said", program, result.status(), said));
         } catch (IOException e) {
-            return ProbeResult.bad(e.getMessage());
+            return ProbeResult.bad(Phrase.cause(e));
         }
     }
 

@@ -8,7 +8,8 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.process.StopMode;
-import java.io.IOException;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -114,7 +115,10 @@ public final class ServiceRunner implements AutoCloseable {
     public CompletionStage<Void> startAll(Epoch asOf) {
         synchronized (lock) {
             if (closed || asOf.isBefore(epoch)) {
-                String why = closed ? "this node is stopping" : "epoch " + epoch + " is known";
+                Phrase why =
+                        closed
+                                ? Phrase.of("service.node-stopping")
+                                : Phrase.of("service.newer-epoch", epoch);
                 return CompletableFuture.failedFuture(
                         new IllegalStateException(
                                 "services of instance %s are not started for epoch %s: %s"
@@ -357,11 +361,11 @@ public final class ServiceRunner implements AutoCloseable {
                         .findFirst();
         if (failed.isPresent()) {
             starting.completeExceptionally(
-                    new IOException(
+                    new PhrasedIOException(
                             failed.get()
                                     .facts(nanos.getAsLong())
                                     .problem()
-                                    .orElse("a service failed")));
+                                    .orElse(Phrase.of("service.one-failed"))));
         } else if (services.present().stream().allMatch(SupervisedService::letsOthersStart)) {
             starting.complete(null);
         }

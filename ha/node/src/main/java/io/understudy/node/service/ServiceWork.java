@@ -57,12 +57,14 @@ record ServiceWork(
                 service.body().kill();
             }
         } catch (IOException | RuntimeException e) {
-            String why = String.valueOf(e.getMessage());
+            Phrase why = Phrase.cause(e);
             runner.after(service, ticket, now -> service.launchFailed(why, now));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             runner.after(
-                    service, ticket, now -> service.launchFailed("its start was interrupted", now));
+                    service,
+                    ticket,
+                    now -> service.launchFailed(Phrase.of("service.start-interrupted"), now));
         } finally {
             launching.complete(null);
         }
@@ -106,7 +108,7 @@ record ServiceWork(
             // The first result may carry a warning.
             return configured.good() ? own : configured;
         } catch (RuntimeException e) {
-            return ProbeResult.bad(Phrase.of("heard.probe-not-run", e.getMessage()));
+            return ProbeResult.bad(Phrase.of("heard.probe-not-run", e));
         }
     }
 
@@ -170,7 +172,7 @@ record ServiceWork(
             service.body().stop(runner.epochNow(), left);
             runner.changed(service, SupervisedService::stopped);
         } catch (IOException e) {
-            runner.changed(service, s -> s.notStopped(e.getMessage()));
+            runner.changed(service, s -> s.notStopped(Phrase.cause(e)));
             throw e;
         }
     }
@@ -199,7 +201,7 @@ record ServiceWork(
                         settle.accept(ended);
                         done.complete(null);
                     } catch (IOException | RuntimeException e) {
-                        settle.accept(s -> s.notStopped(String.valueOf(e.getMessage())));
+                        settle.accept(s -> s.notStopped(Phrase.cause(e)));
                         done.completeExceptionally(e);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();

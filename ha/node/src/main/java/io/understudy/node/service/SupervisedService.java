@@ -12,6 +12,7 @@ import io.understudy.core.timing.Timers;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -40,7 +41,7 @@ final class SupervisedService {
 
     private ServiceCondition condition = ServiceCondition.STOPPED;
     private boolean idle;
-    private Optional<String> problem = Optional.empty();
+    private Optional<Phrase> problem = Optional.empty();
     private boolean busy;
 
     /** Whether it is busy with a probe, and whether that probe has met a freeze. */
@@ -205,7 +206,7 @@ final class SupervisedService {
         lastProbe = ProbeResult.Outcome.NOT_READY;
     }
 
-    void launchFailed(String why, long now) {
+    void launchFailed(Phrase why, long now) {
         busy = false;
         launched = 0;
         down(now, why, now + spacing());
@@ -260,7 +261,7 @@ final class SupervisedService {
                 nextProbe = usual;
             }
             problem = Optional.empty();
-            if (!result.problem().isEmpty()) {
+            if (result.hasProblem()) {
                 complain(result.problem());
             }
         } else if (starting && !blockedAtStart) {
@@ -301,7 +302,7 @@ final class SupervisedService {
     }
 
     /** It could not be stopped; it goes on counting as running. */
-    void notStopped(String why) {
+    void notStopped(Phrase why) {
         busy = false;
         if (condition == ServiceCondition.STOPPED) {
             condition = ServiceCondition.DOWN;
@@ -336,7 +337,7 @@ final class SupervisedService {
         stopped();
         endings = Optional.empty();
         idle = true;
-        complain(Phrase.of("heard.by-hand").toString());
+        complain(Phrase.of("heard.by-hand"));
         if (configuration().critical() && configuration().manualStop() == ManualStop.MOVE) {
             condition = ServiceCondition.FAILED;
         }
@@ -381,7 +382,7 @@ final class SupervisedService {
         }
         Duration limit = versions.timers().startLimit();
         if (now - since > limit.toNanos()) {
-            fail(Phrase.of("heard.not-in-time", limit.toSeconds()).toString());
+            fail(Phrase.of("heard.not-in-time", limit.toSeconds()));
             return Step.NOTHING;
         }
         return probeIfDue(now);
@@ -428,7 +429,7 @@ final class SupervisedService {
             }
         }
         if (delayOver || !attemptsLeft && processEnded() && now - nextAttempt >= 0) {
-            fail(problem.orElse(Phrase.of("heard.not-well").toString()));
+            fail(problem.orElse(Phrase.of("heard.not-well")));
             return Step.NOTHING;
         }
         if (mayRestart && hadItsChance && now - nextAttempt >= 0) {
@@ -479,7 +480,7 @@ final class SupervisedService {
         return settled && now - nextProbe >= 0 ? Step.PROBE : Step.NOTHING;
     }
 
-    private void down(long now, String why, long attempt) {
+    private void down(long now, Phrase why, long attempt) {
         if (condition == ServiceCondition.FAILED) {
             nextAttempt = now + RETRY.toNanos();
             complain(why);
@@ -500,30 +501,36 @@ final class SupervisedService {
         return now - endedAt > STEADY.toNanos() ? Optional.empty() : endings;
     }
 
-    private void fail(String why) {
+    private void fail(Phrase why) {
         condition = ServiceCondition.FAILED;
         nextAttempt += RETRY.toNanos();
         complain(why);
         problem =
                 problem.map(
                         words ->
-                                words.contains("; see its log")
+                                words.find("heard.see-log").isPresent()
                                         ? words
-                                        : Phrase.of("heard.see-log", words).toString());
+                                        : Phrase.of("heard.see-log", words));
     }
 
     /** Notes why it does not work: a sentence about the service, unless it is one already. */
-    private void complain(String why) {
-        boolean whole = why.startsWith("service '");
-        problem = Optional.of(whole ? why : Phrase.of("heard.service", name(), why).toString());
+    private void complain(Phrase why) {
+        boolean whole =
+                Set.of(
+                                "heard.see-log",
+                                "heard.service",
+                                "service.not-stopped",
+                                "service.process-alive")
+                        .contains(why.key());
+        problem = Optional.of(whole ? why : Phrase.of("heard.service", name(), why));
     }
 
     private boolean processEnded() {
         return versions.kind().isStarted() && body().hasEnded();
     }
 
-    private String ending() {
-        return body().ended().orElse(Phrase.of("heard.not-running").toString());
+    private Phrase ending() {
+        return body().ended().orElse(Phrase.of("heard.not-running"));
     }
 
     private long spacing() {

@@ -126,22 +126,18 @@ final class Systemctl {
         }
         CommandResult result = run(List.of("daemon-reload"), limit);
         if (!result.succeeded()) {
-            throw new IOException(
-                    ("systemd does not take a runtime setting for unit %s: %s; run the node as"
-                                    + " root")
-                            .formatted(unit.name(), result.lastLine()));
+            throw new PhrasedIOException(
+                    Phrase.of("service.no-runtime-setting", unit.name(), result.lastLine()));
         }
         SystemdUnit now = show(unit.name(), limit);
         if (now.restarts()) {
-            throw new IOException(
-                    ("systemd would start unit %s again without a lease: Restart=%s is"
-                                    + " stronger than %s; take it out of the last of %s, then run 'systemctl"
-                                    + " daemon-reload'")
-                            .formatted(
-                                    unit.name(),
-                                    now.get("Restart"),
-                                    place,
-                                    now.get("DropInPaths")));
+            throw new PhrasedIOException(
+                    Phrase.of(
+                            "service.unit-restarts",
+                            unit.name(),
+                            now.get("Restart"),
+                            place,
+                            now.get("DropInPaths")));
         }
     }
 

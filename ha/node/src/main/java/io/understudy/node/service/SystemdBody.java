@@ -66,14 +66,12 @@ final class SystemdBody implements ServiceBody {
         seen = systemctl.show(unit, ASK_LIMIT);
         hold(seen.group());
         if (result.timedOut()) {
-            throw new IOException(
-                    "unit %s was not started within %s s; check 'systemctl status %s'"
-                            .formatted(unit, timers.startLimit().toSeconds(), unit));
+            throw new PhrasedIOException(
+                    Phrase.of("service.unit-late", unit, timers.startLimit().toSeconds()));
         }
         if (!result.succeeded()) {
-            throw new IOException(
-                    "unit %s cannot be started: %s; check 'systemctl status %s'"
-                            .formatted(unit, result.lastLine(), unit));
+            throw new PhrasedIOException(
+                    Phrase.of("service.unit-cannot-start", unit, result.lastLine()));
         }
         if (isHollow()) {
             end(timers.stopLimit(), seen.triggers());
@@ -98,15 +96,15 @@ final class SystemdBody implements ServiceBody {
     }
 
     @Override
-    public Optional<String> ended() {
+    public Optional<Phrase> ended() {
         if (!touched) {
-            return Optional.of("it is not started");
+            return Optional.of(Phrase.of("service.not-started"));
         }
         return seen.isOver() || isHollow() ? Optional.of(ending()) : Optional.empty();
     }
 
-    private String ending() {
-        return isHollow() ? "all processes of unit " + unit + " are gone" : seen.word();
+    private Phrase ending() {
+        return isHollow() ? Phrase.of("service.unit-empty", unit) : seen.word();
     }
 
     @Override
@@ -116,7 +114,7 @@ final class SystemdBody implements ServiceBody {
             boolean good = seen.serves() && !isHollow();
             return good ? ProbeResult.GOOD : ProbeResult.bad(ending());
         } catch (IOException e) {
-            return ProbeResult.bad(e.getMessage());
+            return ProbeResult.bad(Phrase.cause(e));
         }
     }
 
@@ -145,16 +143,13 @@ final class SystemdBody implements ServiceBody {
             systemctl.run(List.of("kill", "--signal=SIGKILL", unit), ASK_LIMIT);
         }
         if (group.isPresent() && !group.get().kill(KILL_LIMIT)) {
-            throw new IOException(
-                    "processes %s of unit %s cannot be killed; restart the host"
-                            .formatted(group.get().processes(), unit));
+            throw new PhrasedIOException(
+                    Phrase.of("service.unit-alive", group.get().processes(), unit));
         }
         seen = systemctl.show(unit, ASK_LIMIT);
         if (!seen.isOver()) {
-            throw new IOException(
-                    ("unit %s could not be stopped: it is %s; stop it by hand, this node keeps"
-                                    + " the lease until then")
-                            .formatted(unit, seen.get("ActiveState")));
+            throw new PhrasedIOException(
+                    Phrase.of("service.unit-not-stopped", unit, seen.get("ActiveState")));
         }
     }
 

@@ -151,9 +151,9 @@ record SystemdUnit(String name, Map<String, String> properties) {
     }
 
     /** Says how it is, for people. */
-    String word() {
+    Phrase word() {
         String state = get("ActiveState").isEmpty() ? "unknown" : get("ActiveState");
         String result = get("Result").isEmpty() ? "no result" : get("Result");
-        return "unit " + name + " is " + state + " (" + result + ")";
+        return Phrase.of("service.unit-state", name, state, result);
     }
 }

@@ -34,7 +34,7 @@ final class UsersBody implements ServiceBody {
     private final Duration holds;
     private final PresenceCalls presence;
     private boolean started;
-    private volatile Optional<String> broken = Optional.empty();
+    private volatile Optional<Phrase> broken = Optional.empty();
 
     UsersBody(InstanceName instance, Optional<Duration> interval, PresenceCalls presence) {
         this.instance = instance;
@@ -53,7 +53,7 @@ final class UsersBody implements ServiceBody {
      * limit.
      */
     @Override
-    public Optional<String> ended() {
+    public Optional<Phrase> ended() {
         return broken;
     }
 
@@ -68,7 +68,7 @@ final class UsersBody implements ServiceBody {
             if (reply.trouble().isEmpty()) {
                 return ProbeResult.bad(Phrase.of("heard.presence-starts"));
             }
-            broken = Optional.of(Phrase.of("heard.presence-broken", reply.trouble()).toString());
+            broken = Optional.of(Phrase.of("heard.presence-broken", reply.trouble()));
             return ProbeResult.bad(broken.orElseThrow());
         } catch (IOException e) {
             return ProbeResult.bad(Phrase.of("heard.presence-silent"));

@@ -1,6 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ final class WatchedBody implements ServiceBody {
     public void start(Epoch asOf) {}
 
     @Override
-    public Optional<String> ended() {
+    public Optional<Phrase> ended() {
         return Optional.empty();
     }
 

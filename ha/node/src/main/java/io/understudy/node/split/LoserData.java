@@ -13,6 +13,8 @@ import io.understudy.node.access.ServedRecord;
 import io.understudy.storage.data.SplitCopies;
 import io.understudy.storage.replica.DifferenceSink;
 import io.understudy.storage.replica.Replica;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -110,8 +112,8 @@ public final class LoserData {
             List<SplitCopy> all = setAside(split);
             for (SplitCopy copy : all) {
                 if (copies.inUse(copy)) {
-                    throw new IOException(
-                            "a database server is running in " + copy.path() + "; stop it");
+                    throw new PhrasedIOException(
+                            Phrase.of("storage.server-running-in", copy.path()));
                 }
             }
             for (SplitCopy copy : all) {
@@ -163,9 +165,10 @@ public final class LoserData {
                     engines.apply(InstanceName.of(copy.instance()), copy.database())
                             .orElseThrow(
                                     () ->
-                                            new IOException(
-                                                    "it is no longer configured; its files are in "
-                                                            + copy.path()));
+                                            new PhrasedIOException(
+                                                    Phrase.of(
+                                                            "host.no-longer-configured",
+                                                            copy.path())));
             return engine.compareSetAside(copy, sink);
         } catch (SQLException | IOException e) {
             return failed(copy.instance(), copy.database(), e);
@@ -198,7 +201,7 @@ public final class LoserData {
 
     private static SplitDatabase failed(String instance, String database, Exception cause) {
         return new SplitDatabase(
-                instance, database, SplitOutcome.FAILED, cause.getMessage(), List.of());
+                instance, database, SplitOutcome.FAILED, Phrase.cause(cause), List.of());
     }
 
     private List<SplitCopy> replicated(SplitRecord split) throws IOException {
@@ -212,7 +215,7 @@ public final class LoserData {
     private List<SplitCopy> setAside(SplitRecord split) throws IOException {
         List<SplitCopy> all = replicated(split);
         if (all.stream().anyMatch(copy -> copy.state() == SplitCopyState.PENDING)) {
-            throw new IOException("a replica is still being rebuilt");
+            throw new PhrasedIOException(Phrase.of("host.rebuilding"));
         }
         return all;
     }
@@ -229,7 +232,7 @@ public final class LoserData {
     private void acquire() throws IOException {
         try {
             if (!lock.tryLock(LOCK_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("another comparison or export is running");
+                throw new PhrasedIOException(Phrase.of("host.comparison-running"));
             }
         } catch (InterruptedException e) {
             throw interrupted();

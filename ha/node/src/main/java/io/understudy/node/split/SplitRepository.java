@@ -2,6 +2,8 @@ package io.understudy.node.split;
 
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +31,7 @@ public final class SplitRepository {
             }
             return List.of(stored);
         } catch (IOException e) {
-            throw new IOException(
-                    "%s cannot be read (%s); copy it from the other node"
-                            .formatted(file, e.getMessage()),
-                    e);
+            throw new PhrasedIOException(Phrase.of("host.split-unreadable", file, e), e);
         }
     }
 

@@ -155,7 +155,7 @@ public record SplitService(SplitNode local, Supplier<List<SplitNode>> peers, Spl
     private static RefusedException failed(SplitNode node, IOException cause) {
         return new RefusedException(
                 ErrorCode.REFUSED,
-                Phrase.of("split-failed", node.name(), String.valueOf(cause.getMessage())),
+                Phrase.of("split-failed", node.name(), cause),
                 Phrase.of("split-fix"));
     }
 }

@@ -28,6 +28,7 @@ import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.InstanceParts;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,7 +67,7 @@ public final class AddressWatch {
     private final Executor workers;
     private final LongSupplier nanos;
     private final Coalesced look;
-    private final Map<InstanceName, String> told = new ConcurrentHashMap<>();
+    private final Map<InstanceName, Optional<Phrase>> told = new ConcurrentHashMap<>();
     private final Map<VirtualAddress, Due> due = new ConcurrentHashMap<>();
     private final Map<InstanceName, String> unguarded = new ConcurrentHashMap<>();
     private final Map<VirtualAddress, Rivalry> rivals = new ConcurrentHashMap<>();
@@ -136,10 +137,9 @@ public final class AddressWatch {
 
     /** Whether the addresses could come here: said when this node starts, and when it changes. */
     private void fitness(InstanceName name, InstanceParts parts) {
-        Optional<String> problem = HostFitness.problem(parts.instance(), guard, self);
-        String before = told.getOrDefault(name, "");
-        if (!problem.orElse("").equals(before)) {
-            told.put(name, problem.orElse(""));
+        Optional<Phrase> problem = HostFitness.problem(parts.instance(), guard, self);
+        if (!problem.equals(told.getOrDefault(name, Optional.empty()))) {
+            told.put(name, problem);
             happenings.addressesPossible(name, problem);
         }
     }
@@ -149,7 +149,7 @@ public final class AddressWatch {
         String problem = parts.instance().ports().isEmpty() ? "" : guard.heard().ports();
         String before = unguarded.put(name, problem);
         if (!problem.isEmpty() && !problem.equals(before)) {
-            happenings.portsNotGuarded(name, parts.instance().ports(), problem);
+            happenings.portsNotGuarded(name, parts.instance().ports(), Phrase.plain(problem));
         }
     }
 

@@ -11,7 +11,7 @@ public final class CastingEvents {
 
     /** Where the events go. Must not block. */
     public interface Log {
-        void append(String code, String severity, Map<String, String> details);
+        void append(String code, String severity, Map<String, ?> details);
     }
 
     private final String node;

@@ -10,6 +10,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.CastingView;
+import io.understudy.text.EnglishInJson;
 import io.understudy.text.Phrase;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,12 +25,12 @@ public final class CastingViews {
     private static final Duration TIMEOUT = Duration.ofMillis(900);
 
     /** On the wire; {@code problem} is null if there is none. */
-    record Report(String problem) {}
+    record Report(@EnglishInJson Phrase problem) {}
 
     private final CastingService casting;
     private final PeerClient client;
     private final Clock wall;
-    private volatile String peerProblem;
+    private volatile Phrase peerProblem;
 
     /** Registers the peer handler. */
     public CastingViews(CastingService casting, PeerServer server, PeerClient client, Clock wall) {
@@ -79,7 +80,7 @@ public final class CastingViews {
                         .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
                         .orElse(null),
                 state.mayAsk(),
-                state.problem().map(Phrase::toString).orElse(null),
+                state.problem().orElse(null),
                 peerProblem,
                 state.settings().kind().name(),
                 state.peer().map(peer -> peer.configured().name()).orElse(null),

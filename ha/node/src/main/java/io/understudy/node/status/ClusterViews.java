@@ -29,6 +29,7 @@ import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.report.NodeReport;
+import io.understudy.text.Phrase;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -152,7 +153,9 @@ public record ClusterViews(
                 new Readiness.Check(
                         "lease-store",
                         voters.majority(),
-                        voters.problem().orElse("all voting members are online"));
+                        voters.problem()
+                                .map(Phrase::toString)
+                                .orElse("all voting members are online"));
         Readiness.Check staying =
                 new Readiness.Check(
                         "not-stopping",

@@ -61,7 +61,7 @@ class HostFitnessTest {
         assertEquals(1, facts.size());
         assertEquals(ServiceCondition.FAILED, facts.get(0).condition());
         assertTrue(facts.get(0).critical());
-        assertTrue(facts.get(0).problem().orElseThrow().contains("guard"));
+        assertTrue(facts.get(0).problem().orElseThrow().toString().contains("guard"));
     }
 
     @Test

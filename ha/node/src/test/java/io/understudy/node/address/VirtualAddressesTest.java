@@ -106,7 +106,7 @@ class VirtualAddressesTest {
         assertEquals(Optional.empty(), addresses.lost());
 
         skipped += VirtualAddresses.MISSING_LIMIT.toNanos();
-        assertTrue(addresses.lost().orElseThrow().contains("127.82.1.9"));
+        assertTrue(addresses.lost().orElseThrow().toString().contains("127.82.1.9"));
 
         configured.set(instance(OTHER));
         addresses.drop();

@@ -13,6 +13,7 @@ import io.understudy.core.view.AvailabilityView;
 import io.understudy.core.view.AvailabilityView.OutagePeriod;
 import io.understudy.core.view.AvailabilityView.Uptime;
 import io.understudy.core.view.EventView;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -166,7 +167,7 @@ class AvailabilityHistoryTest {
 
     @Test
     void daysAndMonthsFollowTheTimeZone() {
-        alpha.verified(Optional.of(NMS), "db 1", Optional.of("rows are missing"));
+        alpha.verified(Optional.of(NMS), "db 1", Optional.of(Phrase.plain("rows are missing")));
         during(10, sees(alpha, ALPHA));
         ZoneId berlin = ZoneId.of("Europe/Berlin");
         AvailabilityView march = alpha.report(Optional.of(YearMonth.of(2026, 3)), berlin, 10);
@@ -177,7 +178,12 @@ class AvailabilityHistoryTest {
         assertEquals(
                 List.of(
                         new AvailabilityView.BackupVerification(
-                                at(0), "alpha", "nms", "db 1", false, "rows are missing")),
+                                at(0),
+                                "alpha",
+                                "nms",
+                                "db 1",
+                                false,
+                                Phrase.plain("rows are missing"))),
                 april.verifications());
     }
 }

@@ -42,7 +42,8 @@ class HostHealthTest {
 
         health.check();
         assertEquals(Set.of(Obstacle.PROCESS_FAILED), Obstacle.ofFailed(health.facts(false)));
-        assertTrue(health.facts(false).get(0).problem().orElseThrow().contains("error=11"));
+        assertTrue(
+                health.facts(false).get(0).problem().orElseThrow().toString().contains("error=11"));
         assertFalse(health.facts(true).get(0).critical(), "running services stay");
 
         health.check();

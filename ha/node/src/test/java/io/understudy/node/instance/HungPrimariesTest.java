@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
+import io.understudy.text.Phrase;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -28,9 +29,13 @@ class HungPrimariesTest {
                         "",
                         Optional.empty(),
                         Optional.empty()));
-        hung.observed(DatabaseFacts.of("db", DatabaseRole.PRIMARY, Optional.of("no answer")));
+        hung.observed(
+                DatabaseFacts.of(
+                        "db", DatabaseRole.PRIMARY, Optional.of(Phrase.plain("no answer"))));
         assertFalse(hung.contains("db"));
-        hung.observed(DatabaseFacts.of("db", DatabaseRole.FAILED, Optional.of("no answer")));
+        hung.observed(
+                DatabaseFacts.of(
+                        "db", DatabaseRole.FAILED, Optional.of(Phrase.plain("no answer"))));
         return hung.contains("db");
     }
 

@@ -20,7 +20,7 @@ class StepProblemTest {
 
     private static String of(Step step, StepOutcome outcome, ServiceFacts... services) {
         Effect.Execute execute = new Effect.Execute(1, step, new Epoch(7));
-        return StepProblem.of(execute, outcome, List.of(services), Timers.FAST);
+        return StepProblem.of(execute, outcome, List.of(services), Timers.FAST).toString();
     }
 
     private static ServiceFacts service(String name, ServiceCondition condition) {

@@ -8,6 +8,7 @@ import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +99,7 @@ class LaneTest {
                 outcome,
                 outcome == StepOutcome.DONE
                         ? Optional.empty()
-                        : Optional.of(step.step() + " was " + outcome));
+                        : Optional.of(Phrase.plain(step.step() + " was " + outcome)));
     }
 
     private StepOutcome carryOut(Step step) throws Exception {
@@ -124,7 +125,7 @@ class LaneTest {
         lane.execute(step(2, Step.DATABASE_PRIMARY));
         assertEquals(Optional.of("the port is taken"), nextEnd().problem());
         lane.execute(step(3, Step.DATABASE_STANDBY));
-        String unexpected = nextEnd().problem().orElseThrow();
+        String unexpected = nextEnd().problem().orElseThrow().toString();
         assertTrue(unexpected.contains("this node's log"), unexpected);
     }
 

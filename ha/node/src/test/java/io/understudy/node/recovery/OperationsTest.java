@@ -7,6 +7,7 @@ import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.EventCode;
 import io.understudy.core.recovery.Refusal;
 import io.understudy.core.view.OperationView;
+import io.understudy.text.Phrase;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,9 @@ class OperationsTest {
     }
 
     private OperationView concluded(String id, Refusal refusal, Optional<String> elsewhere) {
-        operations.conclude(new Effect.Conclude(id, Optional.of(refusal)), instance -> elsewhere);
+        operations.conclude(
+                new Effect.Conclude(id, Optional.of(refusal)),
+                instance -> elsewhere.map(Phrase::plain));
         return operations.view(id, Locale.JAPAN).orElseThrow();
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.EventCode;
+import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,8 @@ class PeerProblemTest {
                   "phase": "%s", "failed": true, "databases": [], "services": [%s]%s}}}
                 """
                         .formatted(phase, service, more);
-        return PeerProblem.of("beta", ReportText.read(report).orElseThrow().instances().get("nms"));
+        return PeerProblem.of("beta", ReportText.read(report).orElseThrow().instances().get("nms"))
+                .map(Phrase::toString);
     }
 
     @Test

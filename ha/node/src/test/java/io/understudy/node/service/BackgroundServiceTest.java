@@ -162,7 +162,7 @@ class BackgroundServiceTest {
         String wait = "while [ ! -s left ]; do sleep 0.01; done; echo started";
         ServiceRunner services = run(List.of(), new Probe.Alive(), way.replace("wait_for", wait));
         Wait.until("a failure", LIMIT, () -> condition(services) == ServiceCondition.FAILED);
-        String problem = services.facts().get(0).problem().orElseThrow();
+        String problem = services.facts().get(0).problem().orElseThrow().toString();
         assertTrue(problem.contains("must stay in the foreground"), problem);
         assertEquals(0, services.facts().get(0).restarts(), "it is in vain to start it again");
         services.stopAll(StopMode.ORDERLY).toCompletableFuture().get();

@@ -169,7 +169,8 @@ class BuiltInBodyTest {
 
         assertTrue(later.good());
         assertTrue(
-                later.problem().endsWith("allow TCP port 22004 between the nodes"), later::problem);
+                later.problem().toString().endsWith("allow TCP port 22004 between the nodes"),
+                () -> String.valueOf(later.problem()));
     }
 
     @Test
@@ -184,6 +185,7 @@ class BuiltInBodyTest {
         assertTrue(
                 lookAfter(body, 1)
                         .problem()
+                        .toString()
                         .startsWith("its key file differs from the one on beta"));
     }
 }

@@ -82,8 +82,12 @@ class JdbcProberTest {
                             probe("jdbc:postgresql://127.94.1.1:" + server.getLocalPort() + "/x"),
                             Duration.ofSeconds(5));
             assertFalse(result.good());
-            assertTrue(result.problem().contains("authentication failed"), result::problem);
-            assertFalse(result.problem().contains(SECRET), result::problem);
+            assertTrue(
+                    result.problem().toString().contains("authentication failed"),
+                    () -> String.valueOf(result.problem()));
+            assertFalse(
+                    result.problem().toString().contains(SECRET),
+                    () -> String.valueOf(result.problem()));
         }
     }
 
@@ -108,7 +112,9 @@ class JdbcProberTest {
         }
         ProbeResult result =
                 prober.ask(probe("jdbc:postgresql://127.94.1.1:" + port + "/x"), LIMIT);
-        assertTrue(result.problem().contains("refused"), result::problem);
+        assertTrue(
+                result.problem().toString().contains("refused"),
+                () -> String.valueOf(result.problem()));
     }
 
     @Test
@@ -116,10 +122,12 @@ class JdbcProberTest {
         assertTrue(
                 prober.ask(probe("jdbc:mysql://127.94.1.1/x"), LIMIT)
                         .problem()
+                        .toString()
                         .contains("com.mysql.cj.jdbc.Driver is not in this application"));
         assertTrue(
                 prober.ask(probe("jdbc:oracle:thin:x"), LIMIT)
                         .problem()
+                        .toString()
                         .contains("no driver for 'oracle'"));
     }
 
@@ -131,6 +139,6 @@ class JdbcProberTest {
                         Optional.of("u"),
                         Optional.of(directory.resolve("no").toString()),
                         "SELECT 1");
-        assertTrue(prober.ask(probe, LIMIT).problem().contains("password file"));
+        assertTrue(prober.ask(probe, LIMIT).problem().toString().contains("password file"));
     }
 }

@@ -172,7 +172,7 @@ class ManualServiceTest {
         run(service("web", StartMode.AUTOMATIC, ManualStop.MOVE));
         runner.stopByHand("web").toCompletableFuture().get(15, TimeUnit.SECONDS);
         assertEquals(ServiceCondition.FAILED, facts("web").condition());
-        assertTrue(facts("web").problem().orElseThrow().contains("stopped manually"));
+        assertTrue(facts("web").problem().orElseThrow().toString().contains("stopped manually"));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.understudy.core.testing.Configured;
 import io.understudy.core.timing.Timers;
 import io.understudy.node.service.ProbeResult.Outcome;
 import io.understudy.node.service.SupervisedService.Step;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class NonCriticalRestartTest {
 
     private static final long MILLI = 1_000_000;
-    private static final ProbeResult HUNG = ProbeResult.bad("no answer");
+    private static final ProbeResult HUNG = ProbeResult.bad(Phrase.plain("no answer"));
 
     private final PretendedBody body = new PretendedBody();
     private final SupervisedService service =
@@ -88,7 +89,8 @@ class NonCriticalRestartTest {
     void restartedServiceThatIsStillStartingIsLeftAlone() {
         body.kill();
 
-        List<Long> launches = run(20_000, new ProbeResult(Outcome.NOT_READY, "starting"), 1);
+        List<Long> launches =
+                run(20_000, new ProbeResult(Outcome.NOT_READY, Phrase.plain("starting")), 1);
 
         assertEquals(1, launches.size());
         assertEquals(ServiceCondition.DOWN, service.condition());
@@ -100,14 +102,15 @@ class NonCriticalRestartTest {
     void causeOfARestartIsShownWhileTheServiceStarts() {
         body.kill();
 
-        run(3_000, new ProbeResult(Outcome.NOT_READY, "starting"), 1);
+        run(3_000, new ProbeResult(Outcome.NOT_READY, Phrase.plain("starting")), 1);
 
         assertEquals(Optional.of("service 'radius': it ended"), service.facts(now).problem());
     }
 
     @Test
     void blockedServiceIsDownWithItsReasonAndNeverRestarted() {
-        List<Long> launches = run(120_000, new ProbeResult(Outcome.BLOCKED, "wrong key"), 1);
+        List<Long> launches =
+                run(120_000, new ProbeResult(Outcome.BLOCKED, Phrase.plain("wrong key")), 1);
 
         assertEquals(List.of(), launches);
         assertEquals(ServiceCondition.DOWN, service.condition());
@@ -116,7 +119,7 @@ class NonCriticalRestartTest {
 
     @Test
     void warningIsReportedWhileTheServiceKeepsRunning() {
-        run(5_000, new ProbeResult(Outcome.GOOD, "keys differ"), 1);
+        run(5_000, new ProbeResult(Outcome.GOOD, Phrase.plain("keys differ")), 1);
 
         assertEquals(ServiceCondition.RUNNING, service.condition());
         assertEquals(Optional.of("service 'radius': keys differ"), service.facts(now).problem());

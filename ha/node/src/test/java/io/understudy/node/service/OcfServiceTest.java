@@ -262,7 +262,9 @@ class OcfServiceTest {
         body.start(ONE);
         Files.createFile(data.resolve("ocf/hang"));
         ProbeResult result = body.look(ONE, LIMIT);
-        assertTrue(result.problem().contains("timed out after 500 ms"), result::problem);
+        assertTrue(
+                result.problem().toString().contains("timed out after 500 ms"),
+                () -> String.valueOf(result.problem()));
     }
 
     @Test

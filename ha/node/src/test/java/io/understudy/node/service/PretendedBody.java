@@ -1,6 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +17,13 @@ final class PretendedBody implements ServiceBody {
     }
 
     @Override
-    public Optional<String> ended() {
-        return runs ? Optional.empty() : Optional.of("it ended");
+    public Optional<Phrase> ended() {
+        return runs ? Optional.empty() : Optional.of(Phrase.plain("it ended"));
     }
 
     @Override
     public ProbeResult look(Epoch asOf, Duration limit) {
-        return runs ? ProbeResult.GOOD : ProbeResult.bad("it ended");
+        return runs ? ProbeResult.GOOD : ProbeResult.bad(Phrase.plain("it ended"));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.testing.Configured;
 import io.understudy.core.timing.Timers;
 import io.understudy.node.service.SupervisedService.Step;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ class RestartChanceTest {
 
     @Test
     void afterAPauseOfTheHostItIsProbedAndNotRestartedAgain() {
-        probe(1010 * MILLI, ProbeResult.bad("not yet"));
+        probe(1010 * MILLI, ProbeResult.bad(Phrase.plain("not yet")));
         probe(MUCH_LATER, ProbeResult.GOOD);
 
         assertEquals(ServiceCondition.RUNNING, service.condition());
@@ -69,7 +70,7 @@ class RestartChanceTest {
 
     @Test
     void itIsRestartedAgainAsSoonAsThatProbeFails() {
-        probe(MUCH_LATER, ProbeResult.bad("no answer"));
+        probe(MUCH_LATER, ProbeResult.bad(Phrase.plain("no answer")));
 
         assertEquals(Step.LAUNCH, service.next(MUCH_LATER, true));
     }

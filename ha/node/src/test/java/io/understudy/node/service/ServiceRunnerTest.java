@@ -277,7 +277,7 @@ class ServiceRunnerTest {
                 Wait.until("failure", LIMIT, () -> only().condition() == ServiceCondition.FAILED);
         System.out.printf("hanging service failed after %d ms%n", took);
         assertEquals(1, only().restarts());
-        assertTrue(only().problem().orElseThrow().contains("TCP probe"));
+        assertTrue(only().problem().orElseThrow().toString().contains("TCP probe"));
     }
 
     @Test

@@ -289,7 +289,9 @@ class SystemdServiceTest {
         body.start(ONE);
         body.kill();
         ProbeResult result = body.look(ONE, LIMIT);
-        assertTrue(result.problem().contains("web.service is failed"), result::problem);
+        assertTrue(
+                result.problem().toString().contains("web.service is failed"),
+                () -> String.valueOf(result.problem()));
         assertTrue(body.ended().isPresent());
     }
 

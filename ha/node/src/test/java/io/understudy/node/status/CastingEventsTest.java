@@ -3,6 +3,7 @@ package io.understudy.node.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.view.CastingView;
+import io.understudy.text.LegacyMessages;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class CastingEventsTest {
                             0,
                             null,
                             true,
-                            problem,
+                            problem == null ? null : LegacyMessages.parse(problem),
                             null,
                             "SHARE",
                             peerAnswers ? "SHARE" : null,

@@ -77,8 +77,7 @@ public final class AdoptedServer {
                             ? ServerLayout.load(saved)
                             : ServerLayout.detect(place.database(), kind);
         } catch (IOException e) {
-            throw new DatabaseException(
-                    place + ": its server cannot be found: " + e.getMessage(), e);
+            throw new DatabaseException(Phrase.of("storage.server-not-found", place, e), e);
         }
         directory = new CopyDirectory(place.root(), layout.data(), layout.account());
         service = new SystemService(layout, children, place.log());
@@ -100,8 +99,7 @@ public final class AdoptedServer {
         Path marker = layout.data().resolve(ADOPTABLE);
         if (!create && !directory.creationWasCut() && !Files.exists(marker)) {
             throw new DatabaseException(
-                    Phrase.of("heard.adopt-foreign", place, layout.data(), ShellWord.of(marker))
-                            .toString());
+                    Phrase.of("heard.adopt-foreign", place, layout.data(), ShellWord.of(marker)));
         }
     }
 
@@ -151,7 +149,8 @@ public final class AdoptedServer {
         long deadline = System.nanoTime() + SERVICE_LIMIT.toNanos();
         while (!CopyProcesses.serversIn(layout.data()).isEmpty()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException("the server in " + layout.data() + " does not stop; stop it");
+                throw new PhrasedIOException(
+                        Phrase.of("storage.server-does-not-stop", layout.data()));
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
@@ -225,10 +224,10 @@ public final class AdoptedServer {
                 service.control("start", SERVICE_LIMIT);
             }
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(place + " could not be released: " + e.getMessage(), e);
+            throw new DatabaseException(Phrase.of("storage.not-released", place, e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new DatabaseException(place + " was not released: this node is stopping", e);
+            throw new DatabaseException(Phrase.of("storage.release-interrupted", place), e);
         }
     }
 

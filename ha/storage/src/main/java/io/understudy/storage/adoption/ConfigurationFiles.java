@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Account;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -38,7 +40,7 @@ public record ConfigurationFiles(ServerLayout layout) {
     public String read(Path file) throws IOException {
         PosixFileAttributes is = Files.readAttributes(file, PosixFileAttributes.class);
         if (!is.isRegularFile() || is.size() > MAX_BYTES) {
-            throw new IOException(file + " is not a configuration file of at most 1 MiB");
+            throw new PhrasedIOException(Phrase.of("storage.not-a-configuration", file));
         }
         if (layout.account().filter(account -> !mayRead(account, is)).isPresent()) {
             throw new AccessDeniedException(
@@ -103,7 +105,7 @@ public record ConfigurationFiles(ServerLayout layout) {
 
     private static int bounded(int number, int limit) throws IOException {
         if (number < 0 || number > limit) {
-            throw new IOException("the primary's configuration is too large or damaged");
+            throw new PhrasedIOException(Phrase.of("storage.configuration-damaged"));
         }
         return number;
     }
@@ -144,14 +146,14 @@ public record ConfigurationFiles(ServerLayout layout) {
             existing = existing.getParent();
         }
         if (!existing.toRealPath().startsWith(base)) {
-            throw new IOException("the configuration file " + name + " lies outside " + base);
+            throw new PhrasedIOException(Phrase.of("storage.configuration-outside", name, base));
         }
         Files.createDirectories(file.getParent());
         if (!Files.isSymbolicLink(file)) {
             return file;
         }
         if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName().equals("root")) {
-            throw new IOException(file + " is a symbolic link; replace it with a file");
+            throw new PhrasedIOException(Phrase.of("storage.symbolic-link", file));
         }
         return file.toRealPath();
     }

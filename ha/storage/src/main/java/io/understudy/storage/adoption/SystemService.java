@@ -6,6 +6,8 @@ import io.understudy.host.child.Children;
 import io.understudy.host.process.Launch;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.CommandResult;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,8 +124,10 @@ record SystemService(ServerLayout layout, Children children, Path log) {
                         "",
                         limit);
         if (!result.succeeded()) {
-            throw new IOException(
-                    name + (result.timedOut() ? " timed out" : " failed: " + result.lastLine()));
+            throw new PhrasedIOException(
+                    result.timedOut()
+                            ? Phrase.of("storage.command-late", name)
+                            : Phrase.of("storage.command-failed", name, result.lastLine()));
         }
     }
 }

@@ -85,7 +85,7 @@ public final class StandbyBacklog implements AutoCloseable {
                     : problem;
         } catch (DatabaseException e) {
             close();
-            return Optional.of(Phrase.of("heard.standby-unknown", e.getMessage()));
+            return Optional.of(Phrase.of("heard.standby-unknown", e));
         }
     }
 
@@ -102,7 +102,7 @@ public final class StandbyBacklog implements AutoCloseable {
                 return await(deadline);
             } catch (DatabaseException e) {
                 if (nanos.getAsLong() - deadline >= 0) {
-                    return Optional.of(Phrase.of("heard.standby-unknown", e.getMessage()));
+                    return Optional.of(Phrase.of("heard.standby-unknown", e));
                 }
             } finally {
                 close();

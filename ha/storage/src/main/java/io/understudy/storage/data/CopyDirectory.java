@@ -2,6 +2,8 @@ package io.understudy.storage.data;
 
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Account;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -322,10 +324,8 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         }
         // A home directory is closed on purpose; opening it is its owner's decision.
         if (directory.equals(Path.of(System.getProperty("user.home")))) {
-            throw new IOException(
-                    ("the databases' account cannot pass %s; move data.directory elsewhere or"
-                                    + " chmod o+x %s")
-                            .formatted(directory, ShellWord.of(directory)));
+            throw new PhrasedIOException(
+                    Phrase.of("storage.cannot-traverse", directory, ShellWord.of(directory)));
         }
         permissions.add(PosixFilePermission.OTHERS_EXECUTE);
         Files.setPosixFilePermissions(directory, permissions);

@@ -6,6 +6,8 @@ import io.understudy.cluster.tls.CertificateWriter;
 import io.understudy.core.node.NodeName;
 import io.understudy.pki.Pem;
 import io.understudy.pki.PrivateKeys;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ public record ServerKey(CopyDirectory directory, NodeName node) {
                     Pem.encode(CertificateWriter.plain(node, keys)) + Pem.encode(keys.getPrivate());
             directory.replace(file(), text.getBytes(US_ASCII), "rw-------");
         } catch (GeneralSecurityException e) {
-            throw new IOException("no key can be made for the database's server: " + e, e);
+            throw new PhrasedIOException(Phrase.of("storage.no-server-key", e), e);
         }
     }
 }

@@ -3,6 +3,8 @@ package io.understudy.storage.directory;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.cluster.tls.NativeCrypto;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -100,7 +102,7 @@ final class ExtendedAttributes {
             int length = in.readInt();
             total += name.length() + (long) length;
             if (length < 0 || total > MOST_BYTES) {
-                throw new IOException("the extended attributes of a file are too large");
+                throw new PhrasedIOException(Phrase.of("files.attributes-too-large"));
             }
             byte[] value = new byte[length];
             in.readFully(value);

@@ -1,6 +1,8 @@
 package io.understudy.storage.directory;
 
 import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -244,7 +246,7 @@ final class FileConnection implements Closeable {
     /** Records that work goes on, and ends that work if the connection was closed. */
     void progress() throws IOException {
         if (closed) {
-            throw new IOException("the connection is closed");
+            throw new PhrasedIOException(Phrase.of("files.connection-closed"));
         }
         lastProgress = nanos.getAsLong();
     }

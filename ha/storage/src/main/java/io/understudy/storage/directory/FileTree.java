@@ -220,6 +220,6 @@ final class FileTree {
             return secure;
         }
         stream.close();
-        throw new IOException(directory + " is on a file system without openat");
+        throw new PhrasedIOException(Phrase.of("files.no-openat", directory));
     }
 }

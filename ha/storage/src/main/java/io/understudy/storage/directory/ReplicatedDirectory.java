@@ -4,7 +4,6 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.files.DirectoryFacts;
 import io.understudy.os.threads.Threads;
-import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -151,7 +150,7 @@ final class ReplicatedDirectory {
                     0,
                     Optional.empty(),
                     0,
-                    receiving.flatMap(FileReceiver::problem).map(Phrase::toString));
+                    receiving.flatMap(FileReceiver::problem));
         }
         FileSender.Status status = sending.status();
         long now = context.nanos().getAsLong();
@@ -162,6 +161,6 @@ final class ReplicatedDirectory {
                 status.round(),
                 status.began().stream().mapToObj(at -> Duration.ofNanos(now - at)).findFirst(),
                 status.entries(),
-                status.problem().map(Phrase::toString));
+                status.problem());
     }
 }

@@ -106,7 +106,8 @@ final class StagingArea implements Closeable {
             return Optional.empty();
         }
         if (!expected.equals(actual)) {
-            throw new IOException(tree.display(entry.path()) + " arrived with a wrong checksum");
+            throw new PhrasedIOException(
+                    Phrase.of("files.wrong-checksum", tree.display(entry.path())));
         }
         return Optional.of(new Staged(entry.withContent(actual, entry.checkedMillis()), path));
     }

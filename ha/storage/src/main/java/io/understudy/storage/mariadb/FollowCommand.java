@@ -45,7 +45,7 @@ final class FollowCommand {
      * @param retention what becomes of it
      * @param recurs whether a new copy is likely to fail in the same way
      */
-    private record Obstacle(String reason, Retention retention, boolean recurs) {}
+    private record Obstacle(Phrase reason, Retention retention, boolean recurs) {}
 
     /** What the primary says of itself. */
     private record Primary(Lineage lineage, GtidPosition position) {}
@@ -73,7 +73,7 @@ final class FollowCommand {
                 requested
                         ? Optional.of(
                                 new Obstacle(
-                                        "an operator asked for it",
+                                        Phrase.of("storage.rebuild-requested"),
                                         retentionOfReplica(epoch),
                                         false))
                         : followAsIs(epoch, upstream, primary, limit);
@@ -101,7 +101,7 @@ final class FollowCommand {
                 followAsIs(epoch, upstream, awaitPrimary(upstream, limit), limit);
         if (again.isPresent()) {
             throw new DatabaseException(
-                    place + " does not follow even after a rebuild: " + again.get().reason());
+                    Phrase.of("storage.not-following-after-rebuild", place, again.get().reason()));
         }
         followedIn = Optional.of(epoch);
         directory.prune();
@@ -124,12 +124,12 @@ final class FollowCommand {
                 && seededAt.isPresent()
                 && System.nanoTime() - seededAt.getAsLong() < RESEED_PAUSE.toNanos()) {
             throw new DatabaseException(
-                    "%s was just rebuilt and cannot follow (%s); see %s; it is rebuilt again after %s min"
-                            .formatted(
-                                    place,
-                                    obstacle.reason(),
-                                    server.log(),
-                                    RESEED_PAUSE.toMinutes()));
+                    Phrase.of(
+                            "storage.just-rebuilt",
+                            place,
+                            obstacle.reason(),
+                            server.log(),
+                            RESEED_PAUSE.toMinutes()));
         }
     }
 
@@ -140,7 +140,7 @@ final class FollowCommand {
                 "SELECT value, @@gtid_binlog_pos position FROM %s.state WHERE name = 'adoption' AND @@read_only IN ('0', 'OFF')"
                         .formatted(MariaDbSettings.SCHEMA);
         long deadline = System.nanoTime() + limit.toNanos();
-        String why = "it is not a primary yet";
+        Phrase why = Phrase.of("storage.not-primary-yet");
         try (Connections primary = Connections.other(place, upstream::hosts)) {
             while (System.nanoTime() - deadline < 0) {
                 gate.checkNotCut();
@@ -152,19 +152,19 @@ final class FollowCommand {
                                 GtidPosition.parse(rows.get(0).get("position")));
                     }
                 } catch (SQLException e) {
-                    why = e.getMessage();
+                    why = Phrase.cause(e);
                 }
                 TimeUnit.MILLISECONDS.sleep(100);
             }
         }
         throw new DatabaseException(
-                "%s cannot follow node %s at %s:%s (%s); it is tried again"
-                        .formatted(
-                                place,
-                                upstream.node(),
-                                String.join(" or ", upstream.hosts()),
-                                upstream.port(),
-                                why));
+                Phrase.of(
+                        "storage.cannot-follow",
+                        place,
+                        upstream.node(),
+                        String.join(" or ", upstream.hosts()),
+                        upstream.port(),
+                        why));
     }
 
     private Optional<Obstacle> followAsIs(
@@ -172,27 +172,24 @@ final class FollowCommand {
             throws DatabaseException, IOException, SQLException, InterruptedException {
         if (!directory.exists()) {
             return Optional.of(
-                    new Obstacle(
-                            "there is no replica on this node yet", Retention.PERMANENT, false));
+                    new Obstacle(Phrase.of("storage.no-replica"), Retention.PERMANENT, false));
         }
         if (SplitCopies.isMarked(directory)) {
             return Optional.of(
-                    new Obstacle("this replica lost a split", Retention.PERMANENT, false));
+                    new Obstacle(Phrase.of("storage.lost-split"), Retention.PERMANENT, false));
         }
         Lineage lineage = new Lineage(replica.host().id());
         if (!lineage.hasAdoptionOf(primary.lineage())) {
             return Optional.of(
                     new Obstacle(
-                            "this replica is from an earlier adoption",
-                            Retention.PERMANENT,
-                            false));
+                            Phrase.of("storage.earlier-adoption"), Retention.PERMANENT, false));
         }
         boolean superseded =
                 files.primaryEpoch().filter(upstream::hasAllAcknowledgedIn).isPresent();
         if (!lineage.equals(primary.lineage())) {
             return Optional.of(
                     new Obstacle(
-                            "the primary was written to as a standby, or has reset its binary log",
+                            Phrase.of("storage.primary-rewritten"),
                             superseded ? Retention.LATEST : Retention.PERMANENT,
                             false));
         }
@@ -204,7 +201,7 @@ final class FollowCommand {
             connect(upstream, limit);
         } catch (ReplicationChannel.ApplyException e) {
             return Optional.of(
-                    new Obstacle(e.getMessage(), retentionOfReplica(epoch), !files.hasDiverged()));
+                    new Obstacle(Phrase.cause(e), retentionOfReplica(epoch), !files.hasDiverged()));
         }
         return awaitStream(epoch, primary, limit);
     }
@@ -243,7 +240,10 @@ final class FollowCommand {
                     retention = Retention.NONE;
                 }
                 return Optional.of(
-                        new Obstacle(status.error(), retention, status.hasFailedToApply()));
+                        new Obstacle(
+                                Phrase.plain(status.error()),
+                                retention,
+                                status.hasFailedToApply()));
             }
             if (status.isReceiving()
                     && status.isApplying()
@@ -258,12 +258,11 @@ final class FollowCommand {
             } else if (System.nanoTime() - moved > limit.toNanos()) {
                 throw new DatabaseException(
                         Phrase.of(
-                                        "heard.not-following",
-                                        place,
-                                        limit.toMillis(),
-                                        status.error(),
-                                        server.log())
-                                .toString());
+                                "heard.not-following",
+                                place,
+                                limit.toMillis(),
+                                status.error(),
+                                server.log()));
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }

@@ -51,9 +51,9 @@ final class Housekeeping {
     private final PeriodicTask task;
     private final PeriodicTask tablesTask;
     private final DegradedCondition lowSpace;
-    private volatile Optional<String> difference = Optional.empty();
-    private volatile Optional<String> warning = Optional.empty();
-    private volatile Optional<String> inMemory = Optional.empty();
+    private volatile Optional<Phrase> difference = Optional.empty();
+    private volatile Optional<Phrase> warning = Optional.empty();
+    private volatile Optional<Phrase> inMemory = Optional.empty();
 
     Housekeeping(
             ReplicationChannel replica,
@@ -71,7 +71,7 @@ final class Housekeeping {
     }
 
     /** Starts the work on another thread if it is due, and returns what it last found. */
-    Optional<String> check(DatabaseRole role) {
+    Optional<Phrase> check(DatabaseRole role) {
         task.startIfDue(() -> run(role == DatabaseRole.PRIMARY));
         if (role == DatabaseRole.PRIMARY) {
             tablesTask.startIfDue(this::findMemoryTables);
@@ -95,7 +95,7 @@ final class Housekeeping {
             // A site that had a binary log before keeps its own retention, which the server
             // applies.
             boolean sitesLogs = replica.server().options().hasBinlog();
-            Optional<String> space = lowSpace.observe(sitesLogs ? lackOfSpace() : Optional.empty());
+            Optional<Phrase> space = lowSpace.observe(sitesLogs ? lackOfSpace() : Optional.empty());
             warning = pendingUpgrade().or(() -> space);
             if (!sitesLogs) {
                 purge(primary);
@@ -125,15 +125,12 @@ final class Housekeeping {
     }
 
     /** The distribution's unit, which is disabled, would have run mariadb-upgrade. */
-    private Optional<String> pendingUpgrade() throws IOException, SQLException {
+    private Optional<Phrase> pendingUpgrade() throws IOException, SQLException {
         Optional<String> upgraded =
                 new DataFiles(replica.host().directory()).upgradedTo().map(Housekeeping::series);
         String running = series(replica.own().value("SELECT @@version"));
         return upgraded.filter(old -> !old.equals(running))
-                .map(
-                        old ->
-                                Phrase.of("heard.mariadb-upgrade", replica.place(), running, old)
-                                        .toString());
+                .map(old -> Phrase.of("heard.mariadb-upgrade", replica.place(), running, old));
     }
 
     private static String series(String version) {
@@ -186,10 +183,9 @@ final class Housekeeping {
                         .map(
                                 peer ->
                                         Phrase.of(
-                                                        "heard.adopt-differs",
-                                                        place,
-                                                        peer.name(),
-                                                        String.join(", ", names))
-                                                .toString());
+                                                "heard.adopt-differs",
+                                                place,
+                                                peer.name(),
+                                                String.join(", ", names)));
     }
 }

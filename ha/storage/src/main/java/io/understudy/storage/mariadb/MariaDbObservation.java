@@ -113,7 +113,7 @@ final class MariaDbObservation {
                                         ? "heard.database-denies"
                                         : "heard.database-refuses",
                                 place,
-                                e.getMessage());
+                                e);
                 return DatabaseFacts.of(place.name(), role, degraded.observe(Optional.of(why)));
             }
             Duration silent = Duration.ofNanos(nanos.getAsLong() - answeredAt);
@@ -122,12 +122,12 @@ final class MariaDbObservation {
                             "heard.database-silent",
                             place,
                             silent.toMillis(),
-                            e.getMessage(),
+                            e,
                             replica.server().log());
             return DatabaseFacts.of(
                     place.name(),
                     silent.compareTo(UNANSWERED) > 0 ? DatabaseRole.FAILED : role,
-                    Optional.of(why.toString()));
+                    Optional.of(why));
         }
     }
 
@@ -144,7 +144,7 @@ final class MariaDbObservation {
                 // If somebody has turned the waiting off, the standby must leave the ledger and
                 // join again.
                 standby.attached(status).filter(sample -> waits || !synchronous);
-        Optional<String> refusal = degraded.observe(refusal(variables, status));
+        Optional<Phrase> refusal = degraded.observe(refusal(variables, status));
         return new DatabaseFacts(
                 place.name(),
                 DatabaseRole.PRIMARY,
@@ -159,10 +159,9 @@ final class MariaDbObservation {
                 refusal.isEmpty() && notWaited > unacknowledged
                         ? Optional.of(
                                 Phrase.of(
-                                                "heard.mariadb-not-waited",
-                                                place,
-                                                notWaited - unacknowledged)
-                                        .toString())
+                                        "heard.mariadb-not-waited",
+                                        place,
+                                        notWaited - unacknowledged))
                         : refusal);
     }
 
@@ -199,7 +198,7 @@ final class MariaDbObservation {
                 OptionalInt.empty(),
                 Optional.empty(),
                 "GTID " + variables.get("position"),
-                problem.map(Phrase::toString),
+                problem,
                 degraded.observe(
                         variables.get("writable").equals("1")
                                 ? Optional.of(Phrase.of("heard.mariadb-writable", place))

@@ -136,7 +136,7 @@ public final class MariaDbReplica implements Replica {
             return DatabaseFacts.of(place.name(), meant, gate.problem());
         }
         if (!server.isRunning()) {
-            String ended = Phrase.of("heard.database-ended", place, server.log()).toString();
+            Phrase ended = Phrase.of("heard.database-ended", place, server.log());
             return DatabaseFacts.of(place.name(), DatabaseRole.FAILED, Optional.of(ended));
         }
         try {
@@ -153,7 +153,7 @@ public final class MariaDbReplica implements Replica {
         if (meant == DatabaseRole.PRIMARY) {
             schemaRepair.startIfDue();
         }
-        Optional<String> notice = housekeeping.check(meant);
+        Optional<Phrase> notice = housekeeping.check(meant);
         return facts.noting(facts.notice().or(() -> notice));
     }
 
@@ -294,7 +294,7 @@ public final class MariaDbReplica implements Replica {
                                 work.run();
                             }
                         } catch (IOException | SQLException e) {
-                            throw new DatabaseException(place + ": " + e.getMessage(), e);
+                            throw new DatabaseException(Phrase.of("storage.failed", place, e), e);
                         }
                     });
         } catch (DatabaseException e) {
@@ -364,8 +364,7 @@ public final class MariaDbReplica implements Replica {
 
     private void requirePrimary() throws DatabaseException {
         if (role != DatabaseRole.PRIMARY || !server.isRunning()) {
-            throw new DatabaseException(
-                    place + " is not a running primary here; read the state again");
+            throw new DatabaseException(Phrase.of("storage.not-primary", place));
         }
     }
 
@@ -469,9 +468,7 @@ public final class MariaDbReplica implements Replica {
             seeds.send(out);
         } catch (IOException | SQLException e) {
             throw new DatabaseException(
-                    "%s could not be copied (%s); see %s"
-                            .formatted(place, e.getMessage(), place.log()),
-                    e);
+                    Phrase.of("storage.not-copied-see", place, e, place.log()), e);
         }
     }
 

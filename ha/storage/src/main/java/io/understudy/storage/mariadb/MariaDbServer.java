@@ -95,9 +95,7 @@ final class MariaDbServer {
         host.takeOver();
         kill();
         if (!CopyProcesses.serversIn(host.layout().data()).isEmpty()) {
-            throw new DatabaseException(
-                    place
-                            + ": a killed server hangs in the kernel; check the disk or restart the host");
+            throw new DatabaseException(Phrase.of("storage.killed-server-hangs", place));
         }
         long deadline = System.nanoTime() + limit.toNanos();
         String program = host.layout().program("mariadbd").toString();
@@ -142,10 +140,9 @@ final class MariaDbServer {
             } catch (SQLException notYet) {
                 boolean ended = started.awaitEnd(POLL);
                 if (ended || System.nanoTime() - deadline > 0) {
-                    String why = ended ? lastError() : notYet.getMessage();
+                    Phrase why = ended ? Phrase.plain(lastError()) : Phrase.cause(notYet);
                     throw new DatabaseException(
-                            Phrase.of("heard.mariadb-no-start", place, why, log()).toString(),
-                            notYet);
+                            Phrase.of("heard.mariadb-no-start", place, why, log()), notYet);
                 }
             }
         }
@@ -200,8 +197,7 @@ final class MariaDbServer {
         for (List<ProcessId> left = processes(); ProcessTree.canAct(left); left = processes()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        "%s: process %s cannot be killed; restart the host"
-                                .formatted(place, left.get(0).pid()));
+                        Phrase.of("storage.cannot-kill", place, left.get(0).pid()));
             }
             for (ProcessId process : left) {
                 ProcessTree.kill(process);
@@ -213,8 +209,7 @@ final class MariaDbServer {
         try {
             return new CopyProcesses(host.directory()).all();
         } catch (IOException e) {
-            throw new DatabaseException(
-                    place + ": its processes cannot be listed (" + e.getMessage() + ")", e);
+            throw new DatabaseException(Phrase.of("storage.processes-unknown", place, e), e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.understudy.storage.mariadb;
 
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.StandbyProgress;
+import io.understudy.text.Phrase;
 import java.sql.SQLException;
 import java.time.Duration;
 
@@ -33,7 +34,7 @@ record MariaDbStandbyProgress(Connections own, Connections standby) implements S
                     .map(row -> GtidPosition.parse(row.get(column)))
                     .orElseThrow(() -> new SQLException("replication is not configured"));
         } catch (SQLException e) {
-            throw new DatabaseException(e.getMessage(), e);
+            throw new DatabaseException(Phrase.cause(e), e);
         }
     }
 

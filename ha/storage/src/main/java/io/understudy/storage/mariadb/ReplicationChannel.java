@@ -28,7 +28,7 @@ record ReplicationChannel(
     static final class ApplyException extends DatabaseException {
         private static final long serialVersionUID = 1;
 
-        ApplyException(String message) {
+        ApplyException(Phrase message) {
             super(message);
         }
     }
@@ -172,13 +172,13 @@ record ReplicationChannel(
                 worked = moved;
             } else if (!status.isApplying() && status.hasFailedToApply()) {
                 throw new ApplyException(
-                        Phrase.of("heard.mariadb-not-applied", place, status.error()).toString());
+                        Phrase.of("heard.mariadb-not-applied", place, status.error()));
             } else if (System.nanoTime() - worked > limit.toNanos()) {
                 if (Applier.isWorking(own, System.nanoTime() - moved)) {
                     worked = System.nanoTime();
                 } else if (applied().equals(last)) {
                     throw new DatabaseException(
-                            Phrase.of("heard.mariadb-not-applied", place, "timeout").toString());
+                            Phrase.of("heard.mariadb-not-applied", place, "timeout"));
                 }
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -202,7 +202,7 @@ record ReplicationChannel(
     void connect(String primary) throws ApplyException, IOException, SQLException {
         forgetPrimary();
         if (hasDiverged()) {
-            throw new ApplyException(Phrase.of("heard.mariadb-own-write", place).toString());
+            throw new ApplyException(Phrase.of("heard.mariadb-own-write", place));
         }
         DataFiles files = new DataFiles(host.directory());
         if (files.primaryEpoch().isPresent()) {

@@ -11,6 +11,8 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.SeedSource;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -94,7 +96,8 @@ final class SeedTransfer {
         try {
             pump(backup, out);
             if (backup.waitFor() != 0) {
-                throw new IOException("mariadb-backup failed: " + server.lastError());
+                throw new PhrasedIOException(
+                        Phrase.of("storage.mariadb-backup-failed", server.lastError()));
             }
             out.writeInt(0);
             out.flush();
@@ -141,10 +144,8 @@ final class SeedTransfer {
                 out.write(buffer, 0, read);
                 lastData = System.nanoTime();
             } else if (now - lastData > MAX_SILENCE.toNanos()) {
-                throw new IOException(
-                        "mariadb-backup has written nothing for "
-                                + MAX_SILENCE.toMinutes()
-                                + " min");
+                throw new PhrasedIOException(
+                        Phrase.of("storage.mariadb-backup-stalled", MAX_SILENCE.toMinutes()));
             } else if (now - lastSent > TimeUnit.SECONDS.toNanos(1)) {
                 out.writeInt(KEEPALIVE);
                 out.flush();
@@ -167,8 +168,7 @@ final class SeedTransfer {
             receiving = Optional.of(stream);
             DataInputStream in = new DataInputStream(stream);
             if (!in.readUTF().equals(FORMAT)) {
-                throw new IOException(
-                        "it is not a copy of MariaDB; run the same Understudy on both nodes");
+                throw new PhrasedIOException(Phrase.of("storage.not-mariadb"));
             }
             id = in.readUTF();
             long total = in.readLong();
@@ -186,10 +186,7 @@ final class SeedTransfer {
                                     "--target-dir=" + incoming)));
         } catch (IOException e) {
             DurableFile.removeTree(incoming);
-            throw new DatabaseException(
-                    "%s could not be copied from the primary (%s); it is tried again"
-                            .formatted(place, e.getMessage()),
-                    e);
+            throw new DatabaseException(Phrase.of("storage.not-copied-from-primary", place, e), e);
         } finally {
             receiving = Optional.empty();
         }
@@ -209,12 +206,12 @@ final class SeedTransfer {
         if (usable < CopyDirectory.spaceFor(total)) {
             directory.dropExpendable(0);
             SplitCopies.setAsideMarked(directory.root().getParent());
-            throw new IOException(
-                    "the copy needs %s MB and %s has %s MB; free space, for example with understudy db drop-set-aside"
-                            .formatted(
-                                    CopyDirectory.spaceFor(total) / 1_000_000,
-                                    incoming.getParent(),
-                                    usable / 1_000_000));
+            throw new PhrasedIOException(
+                    Phrase.of(
+                            "storage.no-space-drop",
+                            CopyDirectory.spaceFor(total) / 1_000_000,
+                            incoming.getParent(),
+                            usable / 1_000_000));
         }
     }
 
@@ -228,7 +225,7 @@ final class SeedTransfer {
                 long done = 0;
                 for (int length = in.readInt(); length != 0; length = in.readInt()) {
                     if (length > CHUNK || length < KEEPALIVE) {
-                        throw new IOException("the stream is damaged");
+                        throw new PhrasedIOException(Phrase.of("storage.stream-damaged"));
                     }
                     int bytes = Math.max(0, length);
                     in.readFully(buffer, 0, bytes);
@@ -270,7 +267,7 @@ final class SeedTransfer {
                 }
             }
         }
-        throw new IOException("mariadb-backup did not record the copy's GTID position");
+        throw new PhrasedIOException(Phrase.of("storage.no-gtid"));
     }
 
     private String program(String name) {

@@ -3,6 +3,7 @@ package io.understudy.storage.mariadb;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -39,7 +40,7 @@ record SemiSync(DatabasePlace place, Connections own, Connections standby) {
      */
     void join(Duration limit) throws DatabaseException, SQLException {
         if (status().get("Rpl_semi_sync_master_clients").equals("0")) {
-            throw refusal("it is not connected", null);
+            throw refusal(Phrase.of("storage.standby-not-connected"), null);
         }
         boolean before = own.value("SELECT " + IS_STRICT).equals("1");
         boolean done = false;
@@ -56,10 +57,10 @@ record SemiSync(DatabasePlace place, Connections own, Connections standby) {
             if (!done) {
                 // After a timeout the server waits again only if it is switched off and on.
                 set(ReplicationMode.ASYNCHRONOUS);
-                throw refusal("a commit did not wait for it", null);
+                throw refusal(Phrase.of("storage.commit-did-not-wait"), null);
             }
         } catch (SQLException e) {
-            throw refusal(e.getMessage(), e);
+            throw refusal(Phrase.cause(e), e);
         } finally {
             if (!done && !before) {
                 set(ReplicationMode.ASYNCHRONOUS);
@@ -72,11 +73,8 @@ record SemiSync(DatabasePlace place, Connections own, Connections standby) {
                 Connections.USUAL_LIMIT, "SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'");
     }
 
-    private DatabaseException refusal(String why, SQLException cause) {
-        return new DatabaseException(
-                "%s cannot wait for its standby (%s); check that the standby follows"
-                        .formatted(place, why),
-                cause);
+    private DatabaseException refusal(Phrase why, SQLException cause) {
+        return new DatabaseException(Phrase.of("storage.cannot-wait", place, why), cause);
     }
 
     /** Returns whether the standby has received {@code position} within the limit. */

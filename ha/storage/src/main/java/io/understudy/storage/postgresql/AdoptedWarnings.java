@@ -38,7 +38,7 @@ final class AdoptedWarnings {
     private AdoptedWarnings() {}
 
     /** Returns the most important warning. */
-    static Optional<String> find(DatabasePlace place, Connection connection) throws SQLException {
+    static Optional<Phrase> find(DatabasePlace place, Connection connection) throws SQLException {
         List<Map.Entry<String, String>> checks =
                 List.of(
                         Map.entry("heard.adopt-overridden", OVERRIDDEN),
@@ -49,7 +49,7 @@ final class AdoptedWarnings {
         for (Map.Entry<String, String> check : checks) {
             Optional<String> found = Queries.text(connection, check.getValue());
             if (found.isPresent()) {
-                return Optional.of(Phrase.of(check.getKey(), place, found.get()).toString());
+                return Optional.of(Phrase.of(check.getKey(), place, found.get()));
             }
         }
         return Optional.empty();

@@ -1,5 +1,7 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -39,12 +41,12 @@ record ControlFile(
         Path file = data.resolve("global").resolve("pg_control");
         byte[] bytes = Files.readAllBytes(file);
         if (bytes.length < 296) {
-            throw new IOException(file + " is too short");
+            throw new PhrasedIOException(Phrase.of("storage.file-too-short", file));
         }
         ByteBuffer control = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
         int version = control.getInt(8);
         if (version < OLDEST || version > NEWEST) {
-            throw new IOException(file + " is of the unknown version " + version);
+            throw new PhrasedIOException(Phrase.of("storage.unknown-version", file, version));
         }
         LogPosition checkpoint = new LogPosition(control.getLong(32));
         int timeline = control.getInt(48);

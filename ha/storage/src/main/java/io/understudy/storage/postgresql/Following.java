@@ -74,14 +74,14 @@ record Following(
             throws DatabaseException, InterruptedException {
         long moved = System.nanoTime();
         Optional<LogPosition> last = Optional.empty();
-        String trouble = "it does not receive";
+        Phrase trouble = Phrase.of("storage.not-receiving");
         int unable = 0;
         while (System.nanoTime() - moved < limit.toNanos()) {
             gate.checkNotCut();
             if (!server.running()) {
-                ServerEndedException end = server.ended("does not run");
+                ServerEndedException end = server.ended(Phrase.of("storage.does-not-run"));
                 if (end.isCopyDamaged()) {
-                    return Verdict.diverged("this replica does not run: " + end.words());
+                    return Verdict.diverged(Phrase.of("storage.replica-down", end.words()));
                 }
                 throw end;
             }
@@ -105,13 +105,12 @@ record Following(
                     moved = System.nanoTime();
                 }
             } catch (SQLException e) {
-                trouble = e.getMessage();
+                trouble = Phrase.cause(e);
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         throw new DatabaseException(
-                Phrase.of("heard.not-following", place, limit.toMillis(), trouble, place.log())
-                        .toString());
+                Phrase.of("heard.not-following", place, limit.toMillis(), trouble, place.log()));
     }
 
     /** A receiver says "streaming" from its start on, also while the primary turns it away. */
@@ -129,9 +128,7 @@ record Following(
         boolean onNewer = state.received > timeline;
         Optional<LogPosition> end = Verdict.endFor(onNewer ? state.received : timeline, upstream);
         if (end.isEmpty()) {
-            return Verdict.diverged(
-                    "this replica is on a timeline from which the primary's timeline %s does not stem"
-                            .formatted(upstream.timeline()));
+            return Verdict.diverged(Phrase.of("storage.other-timeline", upstream.timeline()));
         }
         if (upstream.oldest().isAfter(state.reached())) {
             return Verdict.behind(state.reached());

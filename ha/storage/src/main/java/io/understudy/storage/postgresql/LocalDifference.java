@@ -29,7 +29,7 @@ record LocalDifference(DatabasePlace place, Sessions own) {
                     + "', true), '')";
 
     /** Returns in one sentence what differs from the primary; empty: nothing does. */
-    Optional<String> find(Upstream upstream) throws SQLException {
+    Optional<Phrase> find(Upstream upstream) throws SQLException {
         Map<String, String> here = own.run(ANSWER, LocalDifference::read);
         Map<String, String> there;
         try (Sessions primary = Sessions.other(place, upstream.hosts(), upstream.port())) {
@@ -44,24 +44,21 @@ record LocalDifference(DatabasePlace place, Sessions own) {
         if (place.isAdopted()) {
             return Optional.of(
                     Phrase.of(
-                                    "heard.adopt-differs",
-                                    place,
-                                    upstream.node(),
-                                    String.join(", ", names))
-                            .toString());
+                            "heard.adopt-differs",
+                            place,
+                            upstream.node(),
+                            String.join(", ", names)));
         }
         String first = names.first();
         return Optional.of(
-                ("%s: local.conf differs between the nodes (%s): %s is %s here and %s on node"
-                                + " %s; write it once, under 'settings' of the database in the group"
-                                + " file")
-                        .formatted(
-                                place,
-                                String.join(", ", names),
-                                first,
-                                here.getOrDefault(first, "not set"),
-                                there.getOrDefault(first, "not set"),
-                                upstream.node()));
+                Phrase.of(
+                        "storage.local-conf-differs",
+                        place,
+                        String.join(", ", names),
+                        first,
+                        here.getOrDefault(first, "not set"),
+                        there.getOrDefault(first, "not set"),
+                        upstream.node()));
     }
 
     private static Map<String, String> read(Connection connection) throws SQLException {

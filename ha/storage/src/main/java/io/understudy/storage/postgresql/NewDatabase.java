@@ -5,6 +5,7 @@ import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.Retention;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,12 +49,9 @@ record NewDatabase(
                         limit);
         if (!made.succeeded()) {
             throw new DatabaseException(
-                    "%s cannot be created: initdb %s"
-                            .formatted(
-                                    place,
-                                    made.timedOut()
-                                            ? "took too long"
-                                            : "said: " + SingleUser.errors(made)));
+                    made.timedOut()
+                            ? Phrase.of("storage.initdb-late", place)
+                            : Phrase.of("storage.initdb-failed", place, SingleUser.errors(made)));
         }
         populate(fresh, limit);
         server.syncToDisk(fresh);
@@ -65,8 +63,7 @@ record NewDatabase(
         try {
             new SingleUser(binaries, server::run, true).run(fresh, "postgres", statements(), limit);
         } catch (DatabaseException e) {
-            throw new DatabaseException(
-                    place + " cannot be created: its roles cannot be made: " + e.getMessage(), e);
+            throw new DatabaseException(Phrase.of("storage.roles-not-made", place, e), e);
         }
     }
 

@@ -99,12 +99,11 @@ final class Observation {
                     failed ? DatabaseRole.FAILED : role,
                     Optional.of(
                             Phrase.of(
-                                            "heard.database-silent",
-                                            place,
-                                            silent / 1_000_000,
-                                            e.getMessage(),
-                                            place.log())
-                                    .toString()));
+                                    "heard.database-silent",
+                                    place,
+                                    silent / 1_000_000,
+                                    e,
+                                    place.log())));
         }
     }
 
@@ -132,7 +131,7 @@ final class Observation {
         return Phrase.of(
                 Sessions.isAccessDenied(e) ? "heard.database-denies" : "heard.database-refuses",
                 place,
-                e.getMessage());
+                e);
     }
 
     private DatabaseFacts shut() {
@@ -140,20 +139,19 @@ final class Observation {
                 DatabaseRole.FAILED,
                 Optional.of(
                         Phrase.of(
-                                        "heard.database-closed",
-                                        place,
-                                        CLOSED_DOOR.toSeconds(),
-                                        place.log())
-                                .toString()));
+                                "heard.database-closed",
+                                place,
+                                CLOSED_DOOR.toSeconds(),
+                                place.log())));
     }
 
     /** Facts of a server that cannot be asked. */
-    DatabaseFacts facts(DatabaseRole role, Optional<String> problem) {
+    DatabaseFacts facts(DatabaseRole role, Optional<Phrase> problem) {
         return facts(role, OptionalLong.empty(), "", problem);
     }
 
     private DatabaseFacts facts(
-            DatabaseRole role, OptionalLong lag, String position, Optional<String> problem) {
+            DatabaseRole role, OptionalLong lag, String position, Optional<Phrase> problem) {
         return new DatabaseFacts(
                 place.name(),
                 role,
@@ -226,7 +224,7 @@ final class Observation {
     }
 
     private DatabaseFacts standby(ResultSet row) throws SQLException {
-        String trouble = Phrase.of("heard.not-receiving", place).toString();
+        Phrase trouble = Phrase.of("heard.not-receiving", place);
         return facts(
                 DatabaseRole.STANDBY,
                 OptionalLong.of(row.getLong("lag")),

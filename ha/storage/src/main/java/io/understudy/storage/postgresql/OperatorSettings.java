@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -74,18 +75,19 @@ final class OperatorSettings {
         this.wanted = place.database().settings();
         this.local =
                 new Part(
-                        site.map(one -> one.file() + " with its includes").orElse(LOCAL),
+                        site.map(one -> Phrase.of("storage.with-includes", one.file()))
+                                .orElse(Phrase.plain(LOCAL)),
                         LOCAL_ACCEPTED);
-        this.group = new Part("the group file's settings", "group.accepted.conf");
+        this.group = new Part(Phrase.of("storage.group-settings"), "group.accepted.conf");
     }
 
     /** One of the two, and what was taken over of it. */
     private final class Part {
-        private final String name;
+        private final Phrase name;
         private final String accepted;
         private volatile Optional<String> mistake = Optional.empty();
 
-        Part(String name, String accepted) {
+        Part(Phrase name, String accepted) {
             this.name = name;
             this.accepted = accepted;
         }
@@ -101,12 +103,14 @@ final class OperatorSettings {
             }
             Path fresh = file(accepted + ".checked");
             directory.replace(fresh, text.getBytes(ISO_8859_1), READABLE);
-            mistake = check.mistake(fresh).map(words -> words.replace(fresh.toString(), name));
+            mistake =
+                    check.mistake(fresh)
+                            .map(words -> words.replace(fresh.toString(), name.toString()));
             if (mistake.isEmpty()) {
                 directory.replace(file(accepted), text.getBytes(ISO_8859_1), READABLE);
                 extent = Extent.ALL;
             } else {
-                LOG.log(System.Logger.Level.WARNING, notice().orElse(""));
+                LOG.log(System.Logger.Level.WARNING, notice().map(Phrase::toString).orElse(""));
             }
             Files.deleteIfExists(fresh);
         }
@@ -212,26 +216,30 @@ final class OperatorSettings {
     }
 
     /** Returns what an operator should know, and do. */
-    Optional<String> notice() {
-        List<String> all = new ArrayList<>();
+    Optional<Phrase> notice() {
+        List<Phrase> all = new ArrayList<>();
         for (Part part : List.of(local, group)) {
             Optional<String> mistake = part.mistake;
             if (mistake.isPresent()) {
-                Object what = part == local ? localFile() : "it and apply it";
+                Object what = part == local ? localFile() : Phrase.of("storage.it-and-apply");
                 all.add(
-                        "%s: %s is not applied, its previous content stays in effect: %s; correct %s"
-                                .formatted(place, part.name, mistake.get(), what));
+                        Phrase.of(
+                                "storage.settings-not-applied",
+                                place,
+                                part.name,
+                                mistake.get(),
+                                what));
             }
         }
         if (extent != Extent.ALL) {
             boolean proven = extent == Extent.PROVEN;
-            String what = proven ? "those with which it ran before" : "PostgreSQL's usual ones";
-            all.add(
-                    ("%s does not start with the settings of %s and the group file (%s) and"
-                                    + " runs with %s; correct them")
-                            .formatted(place, localFile(), refusal, what));
+            Phrase what =
+                    proven
+                            ? Phrase.of("storage.previous-settings")
+                            : Phrase.of("storage.default-settings");
+            all.add(Phrase.of("storage.settings-refused", place, localFile(), refusal, what));
         }
-        return all.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", all));
+        return Phrase.join(all);
     }
 
     private String all() throws IOException {

@@ -7,6 +7,7 @@ import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,16 +54,12 @@ record PostgresBaseBackups(
     @Override
     public void copy(OutputStream out) throws DatabaseException, InterruptedException {
         if (!primary.getAsBoolean()) {
-            throw new DatabaseException(
-                    place
-                            + " is not a running primary here and cannot be copied; use the"
-                            + " active node");
+            throw new DatabaseException(Phrase.of("storage.not-primary-to-copy", place));
         }
         try (Connection connection = own.open(CONNECT)) {
             writer(out).writeAlone(connection);
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(
-                    place + " could not be copied (" + e.getMessage() + "); begin again", e);
+            throw new DatabaseException(Phrase.of("storage.not-copied", place, e), e);
         }
     }
 
@@ -71,7 +68,7 @@ record PostgresBaseBackups(
         try {
             return UnloggedTables.find(own);
         } catch (SQLException e) {
-            throw new DatabaseException(place + " does not answer (" + e.getMessage() + ")", e);
+            throw new DatabaseException(Phrase.of("storage.no-answer", place, e), e);
         }
     }
 
@@ -94,9 +91,7 @@ record PostgresBaseBackups(
             new StartByHand(place, directory, new PostgresSettings(place, directory), binaries)
                     .write();
         } catch (IOException | DatabaseException e) {
-            throw new DatabaseException(
-                    "a copy of " + place + " cannot be used (" + e.getMessage() + "); take another",
-                    e);
+            throw new DatabaseException(Phrase.of("storage.copy-unusable", place, e), e);
         }
     }
 }

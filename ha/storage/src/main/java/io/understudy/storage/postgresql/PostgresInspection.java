@@ -83,7 +83,9 @@ public final class PostgresInspection {
                 new PostgresBinaries(programs.getParent())
                         .version()
                         .orElseThrow(
-                                () -> new IOException(programs + " does not report its version"));
+                                () ->
+                                        new PhrasedIOException(
+                                                Phrase.of("storage.no-version", programs)));
         int major = Integer.parseInt(version.replaceFirst("\\..*", ""));
         found.version(version, Integer.toString(major));
         if (major < OLDEST || major > NEWEST) {

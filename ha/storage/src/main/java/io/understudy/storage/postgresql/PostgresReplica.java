@@ -131,7 +131,7 @@ public final class PostgresReplica implements Replica {
         try {
             account = Account.unprivileged();
         } catch (IOException e) {
-            throw new DatabaseException(place + ": " + e.getMessage(), e);
+            throw new DatabaseException(Phrase.of("storage.failed", place, e), e);
         }
         this.directory =
                 adoption.map(one -> one.host().directory())
@@ -206,10 +206,9 @@ public final class PostgresReplica implements Replica {
                                     () ->
                                             Optional.of(
                                                     Phrase.of(
-                                                                    "heard.database-ended",
-                                                                    place,
-                                                                    place.log())
-                                                            .toString())));
+                                                            "heard.database-ended",
+                                                            place,
+                                                            place.log()))));
         }
         rotateLog();
         upkeep.look(meant);
@@ -330,9 +329,7 @@ public final class PostgresReplica implements Replica {
                 deadline -> {
                     if (!isRunningPrimary()) {
                         throw new DatabaseException(
-                                place
-                                        + " is not a running primary here, so its replication cannot"
-                                        + " be changed; read the state again");
+                                Phrase.of("storage.not-primary-to-change", place));
                     }
                     if (mode == ReplicationMode.ASYNCHRONOUS) {
                         replication.set(mode, CommandGate.left(deadline));
@@ -355,11 +352,7 @@ public final class PostgresReplica implements Replica {
             replication.partnerChanged();
             primaryCommand.letGoOfFormer();
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(
-                    ("%s does not know its new other node yet (%s); it learns of it at its next"
-                                    + " start")
-                            .formatted(place, e.getMessage()),
-                    e);
+            throw new DatabaseException(Phrase.of("storage.peer-not-known", place, e), e);
         }
     }
 
@@ -385,10 +378,7 @@ public final class PostgresReplica implements Replica {
                 replication.pathsChanged(lost);
             }
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(
-                    "%s could not take to the other path (%s); it does at its next connection"
-                            .formatted(place, e.getMessage()),
-                    e);
+            throw new DatabaseException(Phrase.of("storage.path-not-changed", place, e), e);
         }
     }
 
@@ -412,8 +402,7 @@ public final class PostgresReplica implements Replica {
         try {
             new StartByHand(place, directory, settings, binaries).write();
         } catch (IOException e) {
-            throw new DatabaseException(
-                    place + ": no note could be left with its copy: " + e.getMessage(), e);
+            throw new DatabaseException(Phrase.of("storage.no-note", place, e), e);
         }
     }
 
@@ -450,10 +439,7 @@ public final class PostgresReplica implements Replica {
     public void seed(Epoch epoch, OutputStream out) throws DatabaseException, InterruptedException {
         gate.requireCurrent(epoch);
         if (role != DatabaseRole.PRIMARY) {
-            throw new DatabaseException(
-                    place
-                            + " is not a running primary here and cannot be copied; use the"
-                            + " active node");
+            throw new DatabaseException(Phrase.of("storage.not-primary-to-copy", place));
         }
         seeding.write(out);
     }

@@ -13,6 +13,7 @@ import io.understudy.storage.data.CopyProcesses;
 import io.understudy.storage.replica.CommandGate;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,8 +114,7 @@ final class PostgresServer {
                 }
             } catch (IOException e) {
                 throw new DatabaseException(
-                        place + " cannot be started: " + e.getMessage() + "; see " + place.log(),
-                        e);
+                        Phrase.of("storage.cannot-start", place, e, place.log()), e);
             }
         }
     }
@@ -138,7 +138,7 @@ final class PostgresServer {
             return operators.stepBack(e.words());
         } catch (IOException unreadable) {
             throw new DatabaseException(
-                    place + ": its settings cannot be read: " + unreadable.getMessage(), e);
+                    Phrase.of("storage.settings-unreadable", place, unreadable), e);
         }
     }
 
@@ -197,8 +197,9 @@ final class PostgresServer {
     }
 
     /** Returns what to throw where the server started last has ended by itself. */
-    ServerEndedException ended(String how) {
-        return ServerEndedException.of(place + " " + how, place.log(), logged);
+    ServerEndedException ended(Phrase how) {
+        return ServerEndedException.of(
+                Phrase.of("storage.subject", place, how), place.log(), logged);
     }
 
     /** Says that the process now serves, or no longer does. */
@@ -310,8 +311,7 @@ final class PostgresServer {
         while (ProcessTree.canAct(left)) {
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        "%s: process %s cannot be killed; restart the host"
-                                .formatted(place, left.get(0).pid()));
+                        Phrase.of("storage.cannot-kill", place, left.get(0).pid()));
             }
             for (ProcessId process : left) {
                 ProcessTree.kill(process);
@@ -338,8 +338,7 @@ final class PostgresServer {
         try {
             return processes.all();
         } catch (IOException e) {
-            throw new DatabaseException(
-                    place + ": its processes cannot be listed (" + e.getMessage() + ")", e);
+            throw new DatabaseException(Phrase.of("storage.processes-unknown", place, e), e);
         }
     }
 
@@ -378,7 +377,7 @@ final class PostgresServer {
         CommandResult synced = run(List.of("sync", "-f", path.toString()), "", SYNC);
         if (!synced.succeeded()) {
             throw new DatabaseException(
-                    place + ": the new copy could not be written to disk: " + synced.lastLine());
+                    Phrase.of("storage.copy-not-synced", place, synced.lastLine()));
         }
     }
 
@@ -399,7 +398,7 @@ final class PostgresServer {
         try {
             process.signal(signal);
         } catch (IOException e) {
-            throw new DatabaseException(place + ": " + e.getMessage(), e);
+            throw new DatabaseException(Phrase.of("storage.failed", place, e), e);
         }
     }
 
@@ -408,12 +407,12 @@ final class PostgresServer {
         ReplayDeadline replay = new ReplayDeadline(deadline, System::nanoTime);
         while (!PostmasterFile.read(directory.data()).ready(started.pid())) {
             if (!started.isAlive()) {
-                throw ended("did not start");
+                throw ended(Phrase.of("storage.did-not-start"));
             }
             if (replay.hasPassed(() -> ReplayDeadline.segmentOf(started.pid()))) {
                 kill();
                 throw ServerEndedException.late(
-                        place + " was not ready within " + limit.toMillis() + " ms",
+                        Phrase.of("storage.not-ready", place, limit.toMillis()),
                         place.log(),
                         logged);
             }
@@ -455,8 +454,7 @@ final class PostgresServer {
         Optional<ProcessId> holder = ProcessId.of(pid);
         if (holder.isPresent() && processes.has(pid)) {
             throw new DatabaseException(
-                    "%s: process %s still holds %s; end it by hand"
-                            .formatted(place, pid, directory.data()));
+                    Phrase.of("storage.still-held", place, pid, directory.data()));
         }
         PostmasterFile.delete(directory.data());
     }
@@ -469,9 +467,7 @@ final class PostgresServer {
         List<ProcessId> left = processes.all().stream().filter(ProcessId::isDoomed).toList();
         if (!left.isEmpty()) {
             throw new DatabaseException(
-                    ("%s: process %s is killed and hangs in the kernel; repair the disk or"
-                                    + " restart the host")
-                            .formatted(place, left.get(0).pid()));
+                    Phrase.of("storage.killed-process-hangs", place, left.get(0).pid()));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.understudy.storage.data.SplitCopies;
 import io.understudy.storage.replica.CommandGate;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -126,11 +127,10 @@ final class PrimaryCommand {
             boolean mayCreate = create || directory.creationWasCut();
             if (!mayCreate || directory.hasTraces()) {
                 throw new DatabaseException(
-                        place
-                                + " has no copy in "
-                                + directory.data()
-                                + (create ? ", yet there was one" : "")
-                                + "; make this node follow the other, or restore a backup");
+                        Phrase.of(
+                                create ? "storage.copy-gone" : "storage.no-copy",
+                                place,
+                                directory.data()));
             }
             directory.beginCreation();
             long began = System.nanoTime();
@@ -237,11 +237,11 @@ final class PrimaryCommand {
         while (inRecovery()) {
             gate.checkNotCut();
             if (!server.running()) {
-                throw server.ended("ended while it was promoted");
+                throw server.ended(Phrase.of("storage.ended-in-promotion"));
             }
             if (replay.hasPassed(this::replayed)) {
                 throw new DatabaseException(
-                        place + " was not promoted in time; see " + place.log());
+                        Phrase.of("storage.promotion-late", place, place.log()));
             }
             TimeUnit.MILLISECONDS.sleep(3);
         }

@@ -4,6 +4,7 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -104,8 +105,7 @@ record RolePasswords(
                         limit);
         if (!done.succeeded()) {
             throw new DatabaseException(
-                    "%s cannot be promoted to get its new passwords (%s); see %s"
-                            .formatted(place, done.lastLine(), place.log()));
+                    Phrase.of("storage.passwords-not-set", place, done.lastLine(), place.log()));
         }
     }
 }

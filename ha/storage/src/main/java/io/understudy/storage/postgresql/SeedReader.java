@@ -5,6 +5,9 @@ import io.understudy.os.process.Account;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
+import io.understudy.text.Failure;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import io.understudy.text.SingleLine;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -34,11 +37,11 @@ public final class SeedReader {
     }
 
     /** The copy does not fit on this disk. */
-    static final class NoSpaceException extends IOException {
+    static final class NoSpaceException extends PhrasedIOException {
         private static final long serialVersionUID = 1L;
 
-        NoSpaceException(String message) {
-            super(message);
+        NoSpaceException(Phrase message) {
+            super(new Failure(message, Phrase.of("backup.free-space")), null);
         }
     }
 
@@ -153,11 +156,11 @@ public final class SeedReader {
         long needed = CopyDirectory.spaceFor(total);
         if (usable < needed) {
             throw new NoSpaceException(
-                    ("the copy needs %s MB and %s has %s MB; free space, for example by"
-                                    + " dropping copies that were set aside (understudy db set-aside,"
-                                    + " understudy split list)")
-                            .formatted(
-                                    needed / 1_000_000, directory.getParent(), usable / 1_000_000));
+                    Phrase.of(
+                            "storage.no-space",
+                            needed / 1_000_000,
+                            directory.getParent(),
+                            usable / 1_000_000));
         }
     }
 

@@ -2,6 +2,8 @@ package io.understudy.storage.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataOutputStream;
@@ -145,7 +147,7 @@ final class SeedWriter {
     private static String firstLog(String label) throws IOException {
         Matcher matcher = FIRST_LOG.matcher(label);
         if (!matcher.find()) {
-            throw new IOException("PostgreSQL does not say where the copy's log begins");
+            throw new PhrasedIOException(Phrase.of("storage.no-log-start"));
         }
         return matcher.group(1);
     }
@@ -168,10 +170,7 @@ final class SeedWriter {
     private void requireNoTablespaces() throws IOException {
         try (Stream<Path> spaces = Files.list(data.resolve("pg_tblspc"))) {
             if (spaces.findAny().isPresent()) {
-                throw new IOException(
-                        "the database uses tablespaces outside its directory, which are not copied;"
-                                + " move their tables back (ALTER TABLE ... SET TABLESPACE"
-                                + " pg_default)");
+                throw new PhrasedIOException(Phrase.of("storage.tablespaces"));
             }
         }
     }
@@ -266,7 +265,7 @@ final class SeedWriter {
         int read = content.readNBytes(buffer, 0, buffer.length);
         while (read > 0) {
             if (!wanted.getAsBoolean()) {
-                throw new IOException("the other node has asked for it again meanwhile");
+                throw new PhrasedIOException(Phrase.of("storage.asked-again"));
             }
             out.writeInt(read);
             out.write(buffer, 0, read);

@@ -3,6 +3,7 @@ package io.understudy.storage.postgresql;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.sql.Connection;
@@ -40,15 +41,16 @@ final class Seeding {
     void write(OutputStream out) throws DatabaseException, InterruptedException {
         long request = requests.incrementAndGet();
         if (!seeding.tryLock(ANSWER.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new DatabaseException(
-                    place + " is still being copied for an earlier request; ask again");
+            throw new DatabaseException(Phrase.of("storage.still-copying", place));
         }
         try (Connection connection = own.open(ANSWER)) {
             Slot.keep(
                     own,
                     place.peer()
                             .orElseThrow(
-                                    () -> new DatabaseException(place + " has no second node")),
+                                    () ->
+                                            new DatabaseException(
+                                                    Phrase.of("storage.no-second-node", place))),
                     ANSWER);
             if (adoption.isPresent()) {
                 adoption.get().configuration().send(out);
@@ -56,10 +58,7 @@ final class Seeding {
             new SeedWriter(directory.data(), () -> request == requests.get(), out)
                     .write(connection);
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(
-                    "%s could not be copied (%s); it is restarted when the other node asks again"
-                            .formatted(place, e.getMessage()),
-                    e);
+            throw new DatabaseException(Phrase.of("storage.not-seeded", place, e), e);
         } finally {
             seeding.unlock();
         }

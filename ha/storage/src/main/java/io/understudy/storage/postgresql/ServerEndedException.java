@@ -1,6 +1,7 @@
 package io.understudy.storage.postgresql;
 
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ final class ServerEndedException extends DatabaseException {
     /**
      * @param message with cause and next step
      */
-    ServerEndedException(String message, String log) {
+    ServerEndedException(Phrase message, String log) {
         super(message);
         words = lastWords(log);
         String complaints =
@@ -60,15 +61,16 @@ final class ServerEndedException extends DatabaseException {
      * @param log the server's log file
      * @param from where in it the server started
      */
-    static ServerEndedException of(String how, Path log, long from) {
+    static ServerEndedException of(Phrase how, Path log, long from) {
         String written = written(log, from);
-        return new ServerEndedException(how + ": " + lastWords(written) + "; see " + log, written);
+        return new ServerEndedException(
+                Phrase.of("storage.failed-see", how, lastWords(written), log), written);
     }
 
     /** As {@link #of}, where a server was ended as it did not come up in time. */
-    static ServerEndedException late(String how, Path log, long from) {
+    static ServerEndedException late(Phrase how, Path log, long from) {
         return new ServerEndedException(
-                how + ": " + lastWords(written(log, from)) + "; see " + log,
+                Phrase.of("storage.failed-see", how, lastWords(written(log, from)), log),
                 OPENS + "interrupted\n" + RECOVERY_FAILED + "\nFATAL:  it took too long");
     }
 

@@ -1,6 +1,7 @@
 package io.understudy.storage.postgresql;
 
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -233,11 +234,10 @@ final class Sessions implements AutoCloseable {
     }
 
     /** Returns why the other node's copy could not be asked, and what to do where that is known. */
-    static String words(SQLException e) {
+    static Phrase words(SQLException e) {
         return NO_ENCRYPTION.equals(e.getMessage())
-                ? "its database does not encrypt what it sends: run the same version of Understudy"
-                        + " on both nodes"
-                : e.getMessage();
+                ? Phrase.of("storage.not-encrypted")
+                : Phrase.cause(e);
     }
 
     /** Closes what is kept; connections in use are closed when they are given back. */

@@ -7,6 +7,8 @@ import io.understudy.host.process.LogFile;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +30,7 @@ final class SetAsideServer {
         String key = "set-aside." + place.name();
         children.endLeftover(place.instance(), key);
         if (SetAsideCopies.inUse(copy)) {
-            throw new IOException("a database server is running in " + copy + "; stop it");
+            throw new PhrasedIOException(Phrase.of("storage.server-running-in", copy));
         }
         Files.deleteIfExists(copy.resolve("postmaster.pid"));
         Path log = place.log().resolveSibling("set-aside-" + place.log().getFileName());
@@ -69,8 +71,8 @@ final class SetAsideServer {
                                         ChildKind.BOUND))
                 .orElseThrow(
                         () ->
-                                new IOException(
-                                        "PostgreSQL does not start in " + copy + "; see " + log));
+                                new PhrasedIOException(
+                                        Phrase.of("storage.does-not-start-in", copy, log)));
     }
 
     private static Path write(CopyDirectory directory, String name, String line)

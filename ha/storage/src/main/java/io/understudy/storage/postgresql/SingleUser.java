@@ -2,6 +2,7 @@ package io.understudy.storage.postgresql;
 
 import io.understudy.os.process.CommandResult;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,13 +66,12 @@ public record SingleUser(PostgresBinaries binaries, Runner runner, boolean fresh
         command.add(database);
         CommandResult done = runner.run(command, String.join("\n", statements) + "\n", limit);
         if (done.timedOut()) {
-            throw new DatabaseException(
-                    "PostgreSQL took longer than " + limit.toMinutes() + " min");
+            throw new DatabaseException(Phrase.of("storage.took-too-long", limit.toMinutes()));
         }
         // Single-user mode goes on after an error and ends well.
         String errors = errors(done);
         if (!done.succeeded() || !errors.isEmpty()) {
-            throw new DatabaseException(errors.isEmpty() ? done.lastLine() : errors);
+            throw new DatabaseException(Phrase.plain(errors.isEmpty() ? done.lastLine() : errors));
         }
         return done.output();
     }

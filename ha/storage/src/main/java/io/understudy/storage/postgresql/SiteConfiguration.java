@@ -2,6 +2,8 @@ package io.understudy.storage.postgresql;
 
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.adoption.ServerLayout;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -96,7 +98,7 @@ final class SiteConfiguration {
     private void expand(Path file, int depth, StringBuilder text, List<Path> sources)
             throws IOException {
         if (depth > MAX_DEPTH) {
-            throw new IOException(file + " includes itself");
+            throw new PhrasedIOException(Phrase.of("storage.includes-itself", file));
         }
         sources.add(file);
         for (String line : files.read(file).lines().toList()) {

@@ -14,6 +14,7 @@ import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.Upstream;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -90,7 +91,7 @@ final class StandbyCommand {
             Slot.keep(primary, place.self(), ASK);
             Verdict verdict =
                     requested
-                            ? Verdict.diverged("an operator asked for it")
+                            ? Verdict.diverged(Phrase.of("storage.rebuild-requested"))
                             : followAsIs(upstream, primary, state, limit);
             if (verdict.kind() == Verdict.Kind.FOLLOWS) {
                 follows(epoch);
@@ -116,7 +117,7 @@ final class StandbyCommand {
             Verdict after = new Following(place, server, own, primary, gate).watch(limit);
             if (after.kind() != Verdict.Kind.FOLLOWS) {
                 throw new DatabaseException(
-                        place + " does not follow even after a rebuild: " + after.reason());
+                        Phrase.of("storage.not-following-after-rebuild", place, after.reason()));
             }
             follows(epoch);
             directory.prune();
@@ -175,7 +176,7 @@ final class StandbyCommand {
     private UpstreamState awaitPrimary(Sessions primary, Upstream upstream, Duration limit)
             throws DatabaseException, InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
-        String trouble = "it is not a primary yet";
+        Phrase trouble = Phrase.of("storage.not-primary-yet");
         while (true) {
             gate.checkNotCut();
             try {
@@ -188,13 +189,13 @@ final class StandbyCommand {
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        "%s cannot follow node %s at %s:%s (%s); it is tried again"
-                                .formatted(
-                                        place,
-                                        upstream.node(),
-                                        String.join(" or ", upstream.hosts()),
-                                        upstream.port(),
-                                        trouble));
+                        Phrase.of(
+                                "storage.cannot-follow",
+                                place,
+                                upstream.node(),
+                                String.join(" or ", upstream.hosts()),
+                                upstream.port(),
+                                trouble));
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
@@ -211,14 +212,13 @@ final class StandbyCommand {
                 && directory.isUntried()
                 && since.compareTo(COPY_AGAIN) < 0) {
             throw new DatabaseException(
-                    ("%s was rebuilt %s s ago and cannot be used (%s); see %s; it is"
-                                    + " rebuilt again after %s min")
-                            .formatted(
-                                    place,
-                                    since.toSeconds(),
-                                    verdict.reason(),
-                                    place.log(),
-                                    COPY_AGAIN.toMinutes()));
+                    Phrase.of(
+                            "storage.rebuilt-unusable",
+                            place,
+                            since.toSeconds(),
+                            verdict.reason(),
+                            place.log(),
+                            COPY_AGAIN.toMinutes()));
         }
     }
 
@@ -226,10 +226,10 @@ final class StandbyCommand {
             Upstream upstream, Sessions primary, UpstreamState state, Duration limit)
             throws DatabaseException, IOException, InterruptedException {
         if (!directory.exists()) {
-            return new Verdict(Verdict.Kind.BEHIND, "there is no replica on this node yet");
+            return new Verdict(Verdict.Kind.BEHIND, Phrase.of("storage.no-replica"));
         }
         if (SplitCopies.isMarked(directory)) {
-            return Verdict.diverged("this replica lost a split");
+            return Verdict.diverged(Phrase.of("storage.lost-split"));
         }
         try {
             ControlFile control = ControlFile.read(directory.data());
@@ -240,7 +240,7 @@ final class StandbyCommand {
                 }
             }
         } catch (IOException damaged) {
-            return Verdict.diverged("this replica is damaged: " + damaged.getMessage());
+            return Verdict.diverged(Phrase.of("storage.replica-damaged", damaged));
         }
         if (server.running()) {
             settings.writeStandby(Optional.of(upstream));
@@ -253,7 +253,7 @@ final class StandbyCommand {
                 if (!e.isCopyDamaged()) {
                     throw e;
                 }
-                return Verdict.diverged("this replica does not start: " + e.getMessage());
+                return Verdict.diverged(Phrase.of("storage.replica-does-not-start", e));
             }
         }
         return new Following(place, server, own, primary, gate).watch(limit);
@@ -316,9 +316,7 @@ final class StandbyCommand {
                 SplitCopies.setAsideMarked(directory.root().getParent());
             }
             throw new DatabaseException(
-                    "%s could not be copied from node %s (%s); it is restarted"
-                            .formatted(place, upstream.node(), e.getMessage()),
-                    e);
+                    Phrase.of("storage.not-copied-from", place, upstream.node(), e), e);
         } finally {
             reading = Optional.empty();
         }

@@ -4,6 +4,7 @@ import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.sql.Connection;
@@ -174,8 +175,7 @@ record SynchronousCommits(
             TimeUnit.MILLISECONDS.sleep(5);
         }
         throw new DatabaseException(
-                "%s: node %s has not written up to %s within %s ms; check that its replica is streaming"
-                        .formatted(place, peer().name(), written, limit.toMillis()));
+                Phrase.of("storage.standby-late", place, peer().name(), written, limit.toMillis()));
     }
 
     /** Returns when the standby streams and is nearly level, so that waiting for it is bearable. */
@@ -192,9 +192,7 @@ record SynchronousCommits(
         while (!own.run(ANSWER, connection -> Queries.truth(connection, level))) {
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        ("%s cannot be made synchronous: node %s does not stream or is too"
-                                        + " far behind; let its replica catch up first")
-                                .formatted(place, peer().name()));
+                        Phrase.of("storage.cannot-be-synchronous", place, peer().name()));
             }
             TimeUnit.MILLISECONDS.sleep(10);
         }
@@ -210,15 +208,16 @@ record SynchronousCommits(
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        "%s did not take up %s replication within %s ms; see %s"
-                                .formatted(place, mode, limit.toMillis(), place.log()));
+                        Phrase.of("storage.mode-late", place, mode, limit.toMillis(), place.log()));
             }
             TimeUnit.MILLISECONDS.sleep(3);
         }
     }
 
     private Member peer() throws DatabaseException {
-        return place.peer().orElseThrow(() -> new DatabaseException(place + " has no second node"));
+        return place.peer()
+                .orElseThrow(
+                        () -> new DatabaseException(Phrase.of("storage.no-second-node", place)));
     }
 
     private static Duration left(long deadline) {

@@ -7,6 +7,7 @@ import io.understudy.storage.replica.CommandGate;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Upstream;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,8 +54,8 @@ final class Upkeep {
     private final LocalDifference difference;
     private volatile long dueAt;
     private volatile long compareAt;
-    private volatile Optional<String> differs = Optional.empty();
-    private volatile Optional<String> warning = Optional.empty();
+    private volatile Optional<Phrase> differs = Optional.empty();
+    private volatile Optional<Phrase> warning = Optional.empty();
     private volatile List<String> unlogged = List.of();
     private volatile Optional<Waiting> waiting = Optional.empty();
 
@@ -168,16 +169,13 @@ final class Upkeep {
                 waiting = names.map(found -> new Waiting(pid, found));
             }
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(
-                    "%s could not take its settings over (%s); it is tried again"
-                            .formatted(place, e.getMessage()),
-                    e);
+            throw new DatabaseException(Phrase.of("storage.settings-not-taken", place, e), e);
         }
     }
 
     /** Returns what an operator should know of the settings. */
-    Optional<String> notice() {
-        Optional<String> refused = settings.operators().notice();
+    Optional<Phrase> notice() {
+        Optional<Phrase> refused = settings.operators().notice();
         if (refused.isPresent()) {
             return refused;
         }
@@ -189,12 +187,7 @@ final class Upkeep {
         }
         long pid = server.child().map(child -> child.pid()).orElse(-1L);
         return waiting.filter(w -> w.pid() == pid)
-                .map(
-                        w ->
-                                ("%s: %s as set now takes effect at the next start of this"
-                                                + " node's database; 'understudy switchover %s' does that with"
-                                                + " the shortest interruption")
-                                        .formatted(place, w.names(), place.instance()))
+                .map(w -> Phrase.of("storage.restart-pending", place, w.names(), place.instance()))
                 .or(() -> UncopiedTables.notice(unlogged, "ALTER TABLE ... SET LOGGED"));
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.text.Phrase;
 import java.util.Optional;
 
 /**
@@ -7,7 +8,7 @@ import java.util.Optional;
  *
  * @param reason one sentence, empty for a copy that can follow
  */
-record Verdict(Kind kind, String reason) {
+record Verdict(Kind kind, Phrase reason) {
 
     enum Kind {
         /** It can follow as it is. */
@@ -18,16 +19,13 @@ record Verdict(Kind kind, String reason) {
         DIVERGED
     }
 
-    static final Verdict FOLLOWS = new Verdict(Kind.FOLLOWS, "");
+    static final Verdict FOLLOWS = new Verdict(Kind.FOLLOWS, Phrase.plain(""));
 
     static Verdict behind(LogPosition position) {
-        return new Verdict(
-                Kind.BEHIND,
-                "the primary no longer has the log from %s on, where this replica stands"
-                        .formatted(position));
+        return new Verdict(Kind.BEHIND, Phrase.of("storage.log-gone", position));
     }
 
-    static Verdict diverged(String reason) {
+    static Verdict diverged(Phrase reason) {
         return new Verdict(Kind.DIVERGED, reason);
     }
 
@@ -39,14 +37,12 @@ record Verdict(Kind kind, String reason) {
      */
     static Verdict of(ControlFile copy, TimelineHistory history, UpstreamState primary) {
         if (copy.systemId() != primary.systemId()) {
-            return diverged("this replica is of another database than the primary's");
+            return diverged(Phrase.of("storage.other-database"));
         }
         Optional<LogPosition> end = endFor(copy.timeline(), primary);
         if (end.isEmpty() || !primary.history().continues(history)) {
             return diverged(
-                    ("this replica is on timeline %s, from which the primary's timeline %s"
-                                    + " does not stem")
-                            .formatted(copy.timeline(), primary.timeline()));
+                    Phrase.of("storage.timeline-diverged", copy.timeline(), primary.timeline()));
         }
         LogPosition reached = copy.isCleanPrimary() ? copy.end() : copy.floor();
         if (reached.isAfter(end.get())) {
@@ -56,10 +52,7 @@ record Verdict(Kind kind, String reason) {
     }
 
     static Verdict pastTheFork(int timeline, LogPosition reached, LogPosition end) {
-        return diverged(
-                ("this replica has written up to %s on timeline %s and the primary shares"
-                                + " it only up to %s")
-                        .formatted(reached, timeline, end));
+        return diverged(Phrase.of("storage.written-beyond", reached, timeline, end));
     }
 
     /** Returns up to where the primary shares {@code timeline}; empty if it never was on it. */

@@ -1,6 +1,7 @@
 package io.understudy.storage.replica;
 
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,7 +21,7 @@ public final class CommandGate {
     private final Runnable cut;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final AtomicInteger preempting = new AtomicInteger();
-    private volatile Optional<String> problem = Optional.empty();
+    private volatile Optional<Phrase> problem = Optional.empty();
     private volatile boolean closed;
 
     /**
@@ -44,7 +45,7 @@ public final class CommandGate {
     }
 
     /** Returns why the last command failed; empty if it did not. */
-    public Optional<String> problem() {
+    public Optional<Phrase> problem() {
         return problem;
     }
 
@@ -65,11 +66,11 @@ public final class CommandGate {
         } catch (IOException | SQLException e) {
             DatabaseException worded =
                     new DatabaseException(
-                            place + ": " + e.getMessage() + "; see " + place.log(), e);
-            problem = Optional.of(worded.getMessage());
+                            Phrase.of("storage.failed-see", place, e, place.log()), e);
+            problem = Optional.of(worded.phrase());
             throw worded;
         } catch (DatabaseException e) {
-            problem = Optional.of(e.getMessage());
+            problem = Optional.of(e.phrase());
             throw e;
         } finally {
             lock.unlock();
@@ -125,10 +126,10 @@ public final class CommandGate {
     /** To be called often inside a long command. */
     public void checkNotCut() throws DatabaseException {
         if (closed) {
-            throw new DatabaseException(place + " is closed: this node is stopping");
+            throw new DatabaseException(Phrase.of("storage.closed", place));
         }
         if (preempting.get() > 0) {
-            throw new DatabaseException(place + ": cut short by a later command");
+            throw new DatabaseException(Phrase.of("storage.cut-short", place));
         }
     }
 
@@ -147,8 +148,7 @@ public final class CommandGate {
             }
         }
         if (!mine) {
-            throw new DatabaseException(
-                    place + " is still busy with another command; it is repeated later");
+            throw new DatabaseException(Phrase.of("storage.busy", place));
         }
     }
 }

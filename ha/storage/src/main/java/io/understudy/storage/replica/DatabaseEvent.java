@@ -1,11 +1,13 @@
 package io.understudy.storage.replica;
 
+import io.understudy.text.Phrase;
+
 /**
  * Something that an engine has noticed or done by itself, for the event log.
  *
  * @param why one sentence with cause and object
  */
-public record DatabaseEvent(Code code, String why) {
+public record DatabaseEvent(Code code, Phrase why) {
 
     /** The stable event codes. */
     public enum Code {

@@ -14,6 +14,6 @@ public final class DatabaseEvents {
     }
 
     public void report(DatabaseEvent.Code code, Phrase why) {
-        listener.accept(new DatabaseEvent(code, why.toString()));
+        listener.accept(new DatabaseEvent(code, why));
     }
 }

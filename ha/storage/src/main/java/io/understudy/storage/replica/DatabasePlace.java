@@ -4,6 +4,7 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.text.Phrase;
+import io.understudy.text.Phrased;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +31,8 @@ public record DatabasePlace(
         Path data,
         Supplier<List<String>> listens,
         Supplier<List<String>> peerAddresses,
-        Function<String, String> passwordFor) {
+        Function<String, String> passwordFor)
+        implements Phrased {
 
     /** The role through which this node administers its own copy. */
     public static final String SUPERUSER = "understudy";
@@ -121,6 +123,11 @@ public record DatabasePlace(
 
     @Override
     public String toString() {
-        return Phrase.of("heard.database", name(), instance).toString();
+        return phrase().toString();
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("heard.database", name(), instance);
     }
 }

@@ -25,8 +25,8 @@ public final class DegradedCondition {
         this.nanos = nanos;
     }
 
-    /** Takes one observation, and returns it as text. */
-    public synchronized Optional<String> observe(Optional<Phrase> cause) {
+    /** Takes one observation, and returns it. */
+    public synchronized Optional<Phrase> observe(Optional<Phrase> cause) {
         long now = nanos.getAsLong();
         if (cause.isPresent()) {
             lastSeen = now;
@@ -40,6 +40,6 @@ public final class DegradedCondition {
             reported = Optional.empty();
             firstSeen = OptionalLong.empty();
         }
-        return cause.map(Phrase::toString);
+        return cause;
     }
 }

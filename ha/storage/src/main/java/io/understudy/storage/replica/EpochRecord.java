@@ -2,6 +2,7 @@ package io.understudy.storage.replica;
 
 import io.understudy.core.lease.Epoch;
 import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,10 +34,7 @@ public final class EpochRecord {
                             : Epoch.NONE;
         } catch (IOException | IllegalArgumentException e) {
             throw new DatabaseException(
-                    ("the epoch record %s of database '%s' cannot be read (%s); restore it or"
-                                    + " remove this node's copy by hand")
-                            .formatted(file, database, e.getMessage()),
-                    e);
+                    Phrase.of("storage.epoch-unreadable", file, database, e), e);
         }
     }
 
@@ -62,8 +60,7 @@ public final class EpochRecord {
             DurableFile.replace(file, (given + "\n").getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw new DatabaseException(
-                    "epoch %s of database '%s' cannot be recorded (%s); free space or fix %s"
-                            .formatted(given, database, e.getMessage(), file.getParent()),
+                    Phrase.of("storage.epoch-not-recorded", given, database, e, file.getParent()),
                     e);
         }
         known = given;

@@ -7,6 +7,7 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
+import io.understudy.text.Phrase;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,9 +37,10 @@ public final class Seeds {
                             engineOf.apply(InstanceName.of(wanted.instance()), wanted.database());
                     if (engine.isEmpty()) {
                         throw new PeerRefusal(
-                                ("There is no database %s of instance %s here; is the configuration"
-                                                + " the same?")
-                                        .formatted(wanted.database(), wanted.instance()));
+                                Phrase.of(
+                                        "storage.no-such-database",
+                                        wanted.database(),
+                                        wanted.instance()));
                     }
                     engine.get().seed(new Epoch(wanted.epoch()), out);
                 });

@@ -1,6 +1,7 @@
 package io.understudy.storage.replica;
 
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 
 /** A command of a tenure that is over: this copy has obeyed a later one. Nothing was done. */
 public final class StaleEpochException extends DatabaseException {
@@ -9,9 +10,6 @@ public final class StaleEpochException extends DatabaseException {
 
     /** Names both epochs. */
     public StaleEpochException(String database, Epoch given, Epoch known) {
-        super(
-                ("database '%s' refuses a command of epoch %s: it has obeyed epoch %s; read the"
-                                + " lease again")
-                        .formatted(database, given, known));
+        super(Phrase.of("storage.stale-epoch", database, given, known));
     }
 }

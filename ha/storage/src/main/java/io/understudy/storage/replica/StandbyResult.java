@@ -1,5 +1,6 @@
 package io.understudy.storage.replica;
 
+import io.understudy.text.Phrase;
 import java.util.Optional;
 
 /**
@@ -10,4 +11,4 @@ import java.util.Optional;
  * @param aside the directory to which the old copy was set aside because it may hold what the
  *     primary lacks
  */
-public record StandbyResult(boolean seeded, Optional<String> reason, Optional<String> aside) {}
+public record StandbyResult(boolean seeded, Optional<Phrase> reason, Optional<String> aside) {}

@@ -1,5 +1,7 @@
 package io.understudy.storage.snapshot;
 
+import io.understudy.text.Phrase;
+import io.understudy.text.Phrased;
 import java.nio.file.Path;
 
 /**
@@ -14,11 +16,17 @@ import java.nio.file.Path;
  *     find in a file; nothing in it outlives the use
  */
 public record Access(
-        String database, String host, int port, String user, String password, Path scratch) {
+        String database, String host, int port, String user, String password, Path scratch)
+        implements Phrased {
 
     /** Without the password. */
     @Override
     public String toString() {
-        return "database " + database + " at " + host + (port == 0 ? "" : ":" + port);
+        return phrase().toString();
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("storage.database-at", database, host, (port == 0 ? "" : ":" + port));
     }
 }

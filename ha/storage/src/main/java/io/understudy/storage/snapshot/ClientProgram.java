@@ -144,7 +144,7 @@ public final class ClientProgram implements AutoCloseable {
             return new String(in.readNBytes(COMPLAINT_LIMIT), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw new EngineException(
-                    Phrase.of("heard.copy-program-mute", name, e.getMessage()),
+                    Phrase.of("heard.copy-program-mute", name, e),
                     Phrase.of("heard.do-data-directory"),
                     e);
         }
@@ -198,7 +198,7 @@ public final class ClientProgram implements AutoCloseable {
             return new ClientProgram(name, process, complaints);
         } catch (IOException e) {
             throw new EngineException(
-                    Phrase.of("heard.copy-program-start", program, e.getMessage()),
+                    Phrase.of("heard.copy-program-start", program, e),
                     Phrase.of("heard.do-client-programs"),
                     e);
         }

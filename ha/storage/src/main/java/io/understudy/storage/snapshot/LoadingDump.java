@@ -1,5 +1,6 @@
 package io.understudy.storage.snapshot;
 
+import io.understudy.text.Phrase;
 import java.io.OutputStream;
 import java.util.List;
 
@@ -20,7 +21,7 @@ public interface LoadingDump extends AutoCloseable {
      * Returns what belonged to the dumped database and not to the loaded one, as this host lacks it
      * or the user may not give it; for people, known after {@link #finish}.
      */
-    default List<String> lacks() {
+    default List<Phrase> lacks() {
         return List.of();
     }
 

@@ -96,6 +96,6 @@ public final class Scratch implements AutoCloseable {
 
     private static EngineException unwritable(Path where, IOException e) {
         return new EngineException(
-                Phrase.of("heard.copy-file", where, e.getMessage()), Phrase.of("heard.do-room"), e);
+                Phrase.of("heard.copy-file", where, e), Phrase.of("heard.do-room"), e);
     }
 }

@@ -10,6 +10,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -136,7 +137,7 @@ final class Administration {
                 active.engine.observe();
                 TimeUnit.MILLISECONDS.sleep(200);
             }
-            history.add(follows.get().reason().orElse("follows"));
+            history.add(follows.get().reason().orElse(Phrase.plain("follows")).toString());
         }
         active.makeSynchronous(epoch);
     }

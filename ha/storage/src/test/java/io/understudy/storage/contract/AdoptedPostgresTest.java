@@ -129,7 +129,7 @@ class AdoptedPostgresTest extends AdoptionContract {
                         alpha.engine
                                 .observe()
                                 .notice()
-                                .filter(text -> text.contains("is not applied"))
+                                .filter(text -> text.toString().contains("is not applied"))
                                 .isPresent());
 
         alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
@@ -145,8 +145,9 @@ class AdoptedPostgresTest extends AdoptionContract {
                                 .notice()
                                 .filter(
                                         text ->
-                                                text.matches(
-                                                        ".*differently on alpha: .*work_mem;.*"))
+                                                text.toString()
+                                                        .matches(
+                                                                ".*differently on alpha: .*work_mem;.*"))
                                 .isPresent());
     }
 
@@ -168,7 +169,13 @@ class AdoptedPostgresTest extends AdoptionContract {
 
             alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
 
-            assertTrue(alpha.engine.observe().notice().orElseThrow().contains("too many clients"));
+            assertTrue(
+                    alpha.engine
+                            .observe()
+                            .notice()
+                            .orElseThrow()
+                            .toString()
+                            .contains("too many clients"));
         } finally {
             for (Connection session : sessions) {
                 session.close();

@@ -143,7 +143,13 @@ abstract class AdoptionContract extends EngineContract {
         Wait.until(
                 "the refusal",
                 LIMIT,
-                () -> beta.engine.observe().problem().orElse("").contains("refuses the login"));
+                () ->
+                        beta.engine
+                                .observe()
+                                .problem()
+                                .orElse(Phrase.plain(""))
+                                .toString()
+                                .contains("refuses the login"));
 
         beta.promote(2);
 
@@ -166,7 +172,12 @@ abstract class AdoptionContract extends EngineContract {
                     });
             alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
             assertTrue(
-                    alpha.engine.observe().notice().orElseThrow().contains("max_connections = 15"));
+                    alpha.engine
+                            .observe()
+                            .notice()
+                            .orElseThrow()
+                            .toString()
+                            .contains("max_connections = 15"));
         } finally {
             for (Connection session : sessions) {
                 session.close();

@@ -173,7 +173,7 @@ final class EnginePair implements AutoCloseable {
         List<String> reported(DatabaseEvent.Code code) {
             return events.stream()
                     .filter(event -> event.code() == code)
-                    .map(DatabaseEvent::why)
+                    .map(event -> event.why().toString())
                     .toList();
         }
 

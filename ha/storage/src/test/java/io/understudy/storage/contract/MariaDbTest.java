@@ -13,6 +13,7 @@ import io.understudy.host.process.StopMode;
 import io.understudy.storage.adoption.ServerSurvey;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.text.Phrase;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,13 @@ class MariaDbTest extends AdoptionContract {
         Wait.until(
                 "the notice",
                 LIMIT.plusMinutes(1),
-                () -> alpha.engine.observe().notice().orElse("").contains("app.sessions"));
+                () ->
+                        alpha.engine
+                                .observe()
+                                .notice()
+                                .orElse(Phrase.plain(""))
+                                .toString()
+                                .contains("app.sessions"));
     }
 
     @Test
@@ -164,7 +171,13 @@ class MariaDbTest extends AdoptionContract {
     void aStandbyThatRootWroteToIsSetAside() throws Exception {
         pair.pair();
         beta.site().admin("INSERT INTO items VALUES (1)");
-        assertTrue(beta.engine.observe().problem().orElseThrow().contains("was written to"));
+        assertTrue(
+                beta.engine
+                        .observe()
+                        .problem()
+                        .orElseThrow()
+                        .toString()
+                        .contains("was written to"));
 
         alpha.sql("INSERT INTO items VALUES (1)");
         Wait.until("the loss is noticed", LIMIT, () -> !alpha.engine.observe().standbyAttached());
@@ -299,8 +312,15 @@ class MariaDbTest extends AdoptionContract {
         beta.site().admin("SET GLOBAL read_only = OFF");
         alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
         beta.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
-        assertTrue(alpha.engine.observe().notice().orElseThrow().contains("read_only = OFF"));
-        assertTrue(beta.engine.observe().notice().orElseThrow().contains("read_only = ON"));
+        assertTrue(
+                alpha.engine
+                        .observe()
+                        .notice()
+                        .orElseThrow()
+                        .toString()
+                        .contains("read_only = OFF"));
+        assertTrue(
+                beta.engine.observe().notice().orElseThrow().toString().contains("read_only = ON"));
 
         Wait.until("the standby", LIMIT, () -> alpha.engine.observe().standbyAttached());
         alpha.site().admin("SET GLOBAL rpl_semi_sync_master_enabled = OFF");
@@ -357,7 +377,8 @@ class MariaDbTest extends AdoptionContract {
                     return node.engine
                             .observe()
                             .notice()
-                            .orElse("")
+                            .orElse(Phrase.plain(""))
+                            .toString()
                             .contains(series + "; run mariadb-upgrade");
                 });
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -187,7 +188,7 @@ class FileAttributesTest extends FilePair {
     }
 
     private void assertProblem(String words) {
-        String problem = facts(beta).problem().orElse("");
+        String problem = facts(beta).problem().orElse(Phrase.plain("")).toString();
         assertTrue(problem.contains(words), problem);
     }
 }

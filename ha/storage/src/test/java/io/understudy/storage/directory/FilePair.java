@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +67,11 @@ abstract class FilePair {
                 node,
                 () -> {
                     alpha.files.requestRounds();
-                    return facts(node).problem().orElse("").contains(words);
+                    return facts(node)
+                            .problem()
+                            .orElse(Phrase.plain(""))
+                            .toString()
+                            .contains(words);
                 });
     }
 

@@ -93,7 +93,7 @@ class ReleasedPeerTest extends FilePair {
         sh(alpha.root, "echo 2 >> log");
         sync(alpha);
         assertEquals("600 2 1 2 own", sh(beta.root, "(stat -c %a f; cat f log own.tmp) | xargs"));
-        assertTrue(facts(alpha).problem().orElseThrow().contains("Upgrade the standby"));
+        assertTrue(facts(alpha).problem().orElseThrow().toString().contains("Upgrade the standby"));
 
         stopReleased();
         alpha.peerPort = beta.port();

@@ -9,6 +9,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +101,13 @@ class KeptCopiesTest {
             Wait.until(
                     "the notice",
                     LIMIT.plusMinutes(1),
-                    () -> alpha.engine.observe().notice().orElse("").contains("U u"));
+                    () ->
+                            alpha.engine
+                                    .observe()
+                                    .notice()
+                                    .orElse(Phrase.plain(""))
+                                    .toString()
+                                    .contains("U u"));
         }
     }
 }

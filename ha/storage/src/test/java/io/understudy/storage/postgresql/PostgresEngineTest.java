@@ -17,6 +17,7 @@ import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StaleEpochException;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
+import io.understudy.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -144,7 +145,7 @@ class PostgresEngineTest {
         begun = System.nanoTime();
         StandbyResult back = follow(from, to, epoch);
         say("former primary follows after %d ms", since(begun));
-        assertFalse(back.seeded(), () -> back.reason().orElse(""));
+        assertFalse(back.seeded(), () -> String.valueOf(back.reason().orElse(Phrase.plain(""))));
         to.engine.replicate(new Epoch(epoch), ReplicationMode.SYNCHRONOUS, LIMIT);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.text.Phrase;
 import org.junit.jupiter.api.Test;
 
 /** The blame for a server's end, by the words of PostgreSQL 18. */
@@ -21,7 +22,7 @@ class ServerEndedExceptionTest {
             """;
 
     private static boolean isCopyDamaged(String log) {
-        return new ServerEndedException("ended", log).isCopyDamaged();
+        return new ServerEndedException(Phrase.plain("ended"), log).isCopyDamaged();
     }
 
     @Test
@@ -67,6 +68,6 @@ class ServerEndedExceptionTest {
     @Test
     void it_tells_the_last_complaint() {
         String log = "10:00 [9] FATAL:  first\n10:01 [9] FATAL:  second\n10:02 [9] LOG:  third\n";
-        assertEquals("second", new ServerEndedException("ended", log).words());
+        assertEquals("second", new ServerEndedException(Phrase.plain("ended"), log).words());
     }
 }

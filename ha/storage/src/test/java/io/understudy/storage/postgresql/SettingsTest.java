@@ -15,6 +15,7 @@ import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.text.Phrase;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -93,7 +94,7 @@ class SettingsTest {
     }
 
     private static String notice(DatabasePair.Side side) {
-        return side.engine.observe().notice().orElse("");
+        return side.engine.observe().notice().orElse(Phrase.plain("")).toString();
     }
 
     @Test
@@ -183,7 +184,7 @@ class SettingsTest {
         local(alpha, "work_mem = 8MB", "max_conections = 300");
         Wait.until("told", LIMIT, () -> notice(alpha).contains("max_conections"));
         assertTrue(notice(alpha).contains("\"local.conf\" line 2"), notice(alpha));
-        assertEquals("", alpha.engine.observe().problem().orElse(""));
+        assertEquals("", alpha.engine.observe().problem().orElse(Phrase.plain("")));
 
         beta.engine.stop(FIRST, StopMode.KILL, LIMIT);
         alpha.engine.replicate(FIRST, ReplicationMode.ASYNCHRONOUS, LIMIT);

@@ -96,7 +96,10 @@ public class ServiceActCommand extends RemoteCommand {
                 return ExitCode.DONE;
             }
             if (condition.equals("FAILED") && took.compareTo(OLD) > 0) {
-                String why = Objects.requireNonNullElse(now.get().problem(), condition);
+                String why =
+                        now.get().problem() == null
+                                ? condition
+                                : now.get().problem().in(console.messages().locale());
                 throw console.failure(ExitCode.FAILED, "service.failed", service, instance, why);
             }
             LockSupport.parkNanos(LOOK_NANOS);

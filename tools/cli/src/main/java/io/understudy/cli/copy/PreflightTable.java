@@ -74,7 +74,10 @@ final class PreflightTable {
                 ? check.mend()
                 : words.sentence(
                         new ExplanationView.Sentence(
-                                check.mendKey(), check.mendValues(), check.mend()));
+                                check.mendKey(),
+                                check.mendValues(),
+                                check.mend(),
+                                check.mendMessages()));
     }
 
     private void wrapped(String text, UnaryOperator<String> paint) {

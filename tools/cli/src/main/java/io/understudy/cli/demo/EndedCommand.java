@@ -30,7 +30,7 @@ record EndedCommand(String node, Optional<Integer> status, String problem) {
                                 new EndedCommand(
                                         one.node(),
                                         ServiceEnd.in(one.problem()).map(ServiceEnd::status),
-                                        one.problem()));
+                                        one.problem().toString()));
     }
 
     private static boolean isTriedInVain(ClusterView.Service one) {

@@ -39,7 +39,9 @@ final class GuardPort {
                 });
         server.handle(
                 CastingFile.GIVE,
-                request -> CastingFile.give(setup.data(), Instant.now()).orElse(null));
+                request ->
+                        CastingFile.give(setup.data(), Instant.now(), membership::usesCastingVote)
+                                .orElse(null));
         server.start();
         return server;
     }

@@ -36,7 +36,7 @@ final class ShowNoticesCommand extends RemoteCommand {
     private void show(Reached one) {
         if (one.failures() > 0) {
             Messages words = Messages.in(console.messages().locale());
-            String why = words.heard(one.problem());
+            String why = words.text(one.problem());
             console.say("notices.fails", one.name(), one.failures(), why);
         } else if (one.reached() == null) {
             console.say("notices.never", one.name());

@@ -44,7 +44,7 @@ final class TryNoticeCommand extends RemoteCommand {
             console.say("notices.arrived", trial.node(), trial.millis());
         } else {
             Messages words = Messages.in(console.messages().locale());
-            console.say("notices.missed", trial.node(), words.heard(trial.problem()));
+            console.say("notices.missed", trial.node(), words.text(trial.problem()));
         }
     }
 }

@@ -81,7 +81,7 @@ final class AddressLines {
                                 address.rival() == null
                                         ? null
                                         : words.shared("rival", Map.of("mac", address.rival())),
-                                address.problem())
+                                words.heard(address.problem()))
                         .filter(detail -> detail != null && !detail.isEmpty())
                         .collect(Collectors.joining(", "));
         String word = words.of("reached", address.reached());

@@ -54,11 +54,6 @@ public final class AnswerWords {
         return name;
     }
 
-    /** Returns what a node says of a failure, in the user's language; null for null. */
-    public String heard(String sentence) {
-        return sentence == null ? null : shared.heard(sentence);
-    }
-
     /** Returns a text of all faces with its values. */
     String shared(String key, Map<String, String> values) {
         return shared.text(key, values);
@@ -73,14 +68,15 @@ public final class AnswerWords {
                 Optional.ofNullable(event.instance())
                         .filter(InstanceName::isValid)
                         .map(InstanceName::of);
-        Map<String, String> details = new HashMap<>();
+        Map<String, Object> details = new HashMap<>();
         if (event.node() != null) {
             details.put("node", event.node());
         }
         if (event.details() != null) {
             event.details().forEach((name, value) -> details.put(name, LocalTimes.show(value)));
         }
-        return shared.event(event.code(), instance, details);
+        return shared.event(
+                event.code(), instance, Phrase.merged(Phrase.english(details), event.messages()));
     }
 
     /** Returns a sentence of the nodes; the English one where its key is of another version. */
@@ -90,7 +86,7 @@ public final class AnswerWords {
         }
         Map<String, String> values = new HashMap<>(sentence.values());
         values.replaceAll((name, value) -> LocalTimes.show(value));
-        return shared.text(sentence.key(), values);
+        return shared.text(sentence.key(), Phrase.merged(values, sentence.messages()));
     }
 
     /** Returns a text of the command. */

@@ -7,7 +7,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.membership.MembershipPhase;
-import io.understudy.text.LegacyMessages;
+import io.understudy.core.view.WitnessView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,9 @@ public final class WitnessCommands {
             console.out()
                     .println(
                             "  "
-                                    + LegacyMessages.parse(view.get("waitingFor").asText())
+                                    + NodeClient.JSON
+                                            .convertValue(view, WitnessView.class)
+                                            .waitingFor()
                                             .in(console.messages().locale()));
         }
         console.out().flush();

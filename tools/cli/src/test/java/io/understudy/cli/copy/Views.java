@@ -170,6 +170,7 @@ final class Views {
                                 "Debian 12",
                                 null,
                                 null,
+                                Map.of(),
                                 Map.of()),
                         new PreflightView.Check(
                                 "SPACE",
@@ -179,6 +180,7 @@ final class Views {
                                 "0.4 GiB free, 1.1 GiB needed",
                                 "Make room below the restore path on beta, or name another one.",
                                 null,
+                                Map.of(),
                                 Map.of())));
     }
 }

@@ -97,8 +97,8 @@ final class MariaLoad implements LoadingDump {
     }
 
     @Override
-    public List<String> lacks() {
-        return lacks;
+    public List<Phrase> lacks() {
+        return lacks.stream().map(Phrase::plain).toList();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.understudy.core.view.SplitReport.SplitOutcome;
 import io.understudy.core.view.SplitReport.SplitTable;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.storage.replica.DifferenceSink;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,14 +32,14 @@ public record DatabaseComparer(SplitCopy copy, DifferenceSink sink) {
             winner = primary.connect();
         } catch (SQLException e) {
             return result(
-                    SplitOutcome.NOT_COMPARED, e.getMessage(), compare(loser, Optional.empty()));
+                    SplitOutcome.NOT_COMPARED, Phrase.cause(e), compare(loser, Optional.empty()));
         }
         try (winner) {
             return result(SplitOutcome.COMPARED, null, compare(loser, Optional.of(winner)));
         }
     }
 
-    private SplitDatabase result(SplitOutcome outcome, String problem, List<SplitTable> tables) {
+    private SplitDatabase result(SplitOutcome outcome, Phrase problem, List<SplitTable> tables) {
         return new SplitDatabase(copy.instance(), copy.database(), outcome, problem, tables);
     }
 

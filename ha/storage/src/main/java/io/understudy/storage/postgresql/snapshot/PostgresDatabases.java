@@ -4,6 +4,7 @@ import static io.understudy.storage.postgresql.snapshot.PostgresSessions.quoted;
 import static io.understudy.storage.snapshot.Sql.column;
 import static io.understudy.storage.snapshot.Sql.execute;
 
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -85,9 +86,9 @@ final class PostgresDatabases {
      * @param like whose encoding and locale are taken then; need not be there
      * @return what it lacks
      */
-    List<String> create(String name, DatabaseCommands dumped, String like) throws SQLException {
+    List<Phrase> create(String name, DatabaseCommands dumped, String like) throws SQLException {
         int major = session.getMetaData().getDatabaseMajorVersion();
-        List<String> lacks = new ArrayList<>();
+        List<Phrase> lacks = new ArrayList<>();
         List<String> commands = new ArrayList<>();
         if (!dumped.create().isEmpty()) {
             commands.add(dumped.createFor(major));
@@ -101,7 +102,7 @@ final class PostgresDatabases {
                 if (!isRefusal(e)) {
                     throw e;
                 }
-                lacks = List.of("tablespace, encoding or locale (" + PostgresTrouble.said(e) + ")");
+                lacks = List.of(Phrase.of("storage.lacks-properties", PostgresTrouble.said(e)));
             }
         }
         execute(session, column(session, CREATE, name, like).get(0));
@@ -113,8 +114,8 @@ final class PostgresDatabases {
      *
      * @return what could not be given, and why not
      */
-    List<String> give(List<String> commands) throws SQLException {
-        List<String> lacks = new ArrayList<>();
+    List<Phrase> give(List<String> commands) throws SQLException {
+        List<Phrase> lacks = new ArrayList<>();
         for (String command : commands) {
             try {
                 execute(session, command);
@@ -122,7 +123,11 @@ final class PostgresDatabases {
                 if (!isRefusal(e)) {
                     throw e;
                 }
-                lacks.add(DatabaseCommands.shown(command) + " (" + PostgresTrouble.said(e) + ")");
+                lacks.add(
+                        Phrase.of(
+                                "storage.detail",
+                                DatabaseCommands.shown(command),
+                                PostgresTrouble.said(e)));
             }
         }
         return lacks;

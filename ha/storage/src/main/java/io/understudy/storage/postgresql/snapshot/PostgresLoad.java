@@ -6,6 +6,7 @@ import io.understudy.storage.snapshot.ClientProgram;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.storage.snapshot.Scratch;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ final class PostgresLoad implements LoadingDump {
     private final Scratch scratch;
     private final Map<String, String> environment;
     private final DumpHead head;
-    private final List<String> lacks = new ArrayList<>();
+    private final List<Phrase> lacks = new ArrayList<>();
     private DumpEntries entries;
     private DatabaseCommands commands;
     private FunctionCalls calls;
@@ -213,24 +214,28 @@ final class PostgresLoad implements LoadingDump {
         require(ended(program));
         require(restored(Turn.PRIVILEGES, "--exit-on-error"));
         // A server that they are computed from may be down: that is no reason to have no copy.
-        restored(Turn.VIEWS).ifPresent(why -> lacks("content of materialized views", why));
-        lacks.addAll(PostgresSessions.in(access, target, calls::restore));
-        restored(Turn.EXTRAS).ifPresent(why -> lacks("event triggers or publications", why));
+        restored(Turn.VIEWS).ifPresent(why -> lacks(Phrase.of("storage.lacks-views"), why));
+        lacks.addAll(
+                PostgresSessions.in(access, target, calls::restore).stream()
+                        .map(Phrase::plain)
+                        .toList());
+        restored(Turn.EXTRAS).ifPresent(why -> lacks(Phrase.of("storage.lacks-triggers"), why));
         entries.of(Turn.SUBSCRIPTIONS).stream()
                 .filter(line -> line.contains(" SUBSCRIPTION - "))
                 .map(line -> line.replaceFirst(".* SUBSCRIPTION - (.*) [^ ]+$", "subscription $1"))
+                .map(Phrase::plain)
                 .forEach(lacks::add);
         lacks.addAll(
                 PostgresSessions.beside(
                         access, s -> new PostgresDatabases(s).give(commands.others())));
     }
 
-    private void lacks(String what, String complaint) {
-        lacks.add(what + " (" + PostgresTrouble.reason(complaint) + ")");
+    private void lacks(Phrase what, String complaint) {
+        lacks.add(Phrase.of("storage.detail", what, PostgresTrouble.reason(complaint)));
     }
 
     @Override
-    public List<String> lacks() {
+    public List<Phrase> lacks() {
         return List.copyOf(lacks);
     }
 

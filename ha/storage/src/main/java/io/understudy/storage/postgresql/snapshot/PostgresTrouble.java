@@ -155,7 +155,7 @@ final class PostgresTrouble {
     /** Says that a file of our own cannot be written or read. */
     static EngineException unwritable(Path file, IOException e) {
         return new EngineException(
-                Phrase.of("heard.copy-file", file, e.getMessage()), Phrase.of("heard.do-room"), e);
+                Phrase.of("heard.copy-file", file, e), Phrase.of("heard.do-room"), e);
     }
 
     /** Returns what a server said, in one line. */

@@ -11,6 +11,7 @@ import io.understudy.storage.postgresql.SingleUser;
 import io.understudy.storage.postgresql.TemporaryServer;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -143,7 +144,7 @@ public final class OfflinePostgres implements AutoCloseable {
                         List.of(),
                         command -> spawner.start(launch(command, log), Enclosure.none()));
         if (server.isEmpty()) {
-            throw new DatabaseException(Files.readString(log).strip());
+            throw new DatabaseException(Phrase.plain(Files.readString(log).strip()));
         }
         return server.get().child();
     }

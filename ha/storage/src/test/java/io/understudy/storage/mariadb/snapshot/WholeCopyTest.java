@@ -12,6 +12,7 @@ import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.storage.snapshot.Snapshots;
 import io.understudy.storage.snapshot.SnapshotsContract;
 import io.understudy.storage.snapshot.server.RealMaria;
+import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -73,7 +74,7 @@ class WholeCopyTest {
             load.finish();
             assertEquals(rows, engine.rows(access, Beside.INCOMING));
             engine.swap(access, client -> {});
-            return load.lacks();
+            return load.lacks().stream().map(Phrase::toString).toList();
         }
     }
 

@@ -13,6 +13,7 @@ import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.storage.snapshot.SnapshotsContract;
 import io.understudy.storage.snapshot.server.Reader;
 import io.understudy.storage.snapshot.server.RealPostgres;
+import io.understudy.text.Phrase;
 import java.io.OutputStream;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -162,7 +163,7 @@ class PostgresSnapshotsTest extends SnapshotsContract {
             dump.content().transferTo(load.content());
             dump.finish();
             load.finish();
-            return load.lacks();
+            return load.lacks().stream().map(Phrase::toString).toList();
         }
     }
 
@@ -275,7 +276,7 @@ class PostgresSnapshotsTest extends SnapshotsContract {
             dump.content().transferTo(load.content());
             Map<String, Long> rows = dump.finish();
             load.finish();
-            lacks = load.lacks();
+            lacks = load.lacks().stream().map(Phrase::toString).toList();
             assertEquals(rows, engine.rows(access, Beside.INCOMING));
         }
         assertEquals(List.of("constraint aged_z_check of public.aged"), lacks);

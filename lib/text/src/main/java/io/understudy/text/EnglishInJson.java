@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.METHOD, ElementType.FIELD})
-public @interface Sentence {
+public @interface EnglishInJson {
     /** Appended to the field's name. */
     String SUFFIX = "Message";
 }
