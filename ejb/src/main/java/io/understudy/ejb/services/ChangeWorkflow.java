@@ -20,6 +20,7 @@ import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.Groups;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.presence.settings.PresenceKeys;
 import io.understudy.text.Messages;
 import io.understudy.text.Phrase;
 import java.util.ArrayList;
@@ -102,9 +103,11 @@ final class ChangeWorkflow {
         }
         if (wanted.external() == null
                 && type == ServiceType.PRESENCE
-                && !wanted.settings().containsKey(SettingCatalog.DOMAIN)) {
+                && !wanted.settings().containsKey(PresenceKeys.DOMAIN.key())) {
             throw invalid(
-                    SettingCatalog.DOMAIN, Phrase.of("missing"), Phrase.of("services.domain.next"));
+                    PresenceKeys.DOMAIN.key(),
+                    Phrase.of("missing"),
+                    Phrase.of("services.domain.next"));
         }
         Optional<GroupConfiguration> group = group(choice.placement());
         List<NodeName> nodes = group.isPresent() ? group.get().nodes() : firstPair();
@@ -269,8 +272,8 @@ final class ChangeWorkflow {
         }
         if (changed.contains(certificate)
                 && merged.containsKey(certificate)
-                && !changed.contains(SettingCatalog.PEAP)) {
-            merged.put(SettingCatalog.PEAP, "on");
+                && !changed.contains(FormSettings.PEAP)) {
+            merged.put(FormSettings.PEAP, "on");
         }
     }
 
@@ -283,9 +286,9 @@ final class ChangeWorkflow {
         }
         if (type == ServiceType.RADIUS
                 && before.settings().isEmpty()
-                && !service.settings().containsKey(SettingCatalog.PEAP)
+                && !service.settings().containsKey(FormSettings.PEAP)
                 && hosts.stream().allMatch(HostFacts::freeRadius)) {
-            completed = completed.withSetting(SettingCatalog.PEAP, "on");
+            completed = completed.withSetting(FormSettings.PEAP, "on");
         }
         return withCertificate(completed);
     }
@@ -304,7 +307,7 @@ final class ChangeWorkflow {
                 changes.add(Phrase.of("services.change.unset", key));
             } else if (!value.equals(before.settings().get(key))) {
                 boolean shown =
-                        SettingCatalog.find(type, key).filter(s -> !s.isUploaded()).isPresent();
+                        FormSettings.find(type, key).filter(s -> !s.isUploaded()).isPresent();
                 changes.add(
                         shown
                                 ? Phrase.of("services.change.set", key, value)

@@ -6,6 +6,7 @@ import io.understudy.core.config.parse.Problem;
 import io.understudy.host.port.PortOwner;
 import io.understudy.node.service.NodePorts;
 import io.understudy.os.files.DurableFile;
+import io.understudy.part.settings.Setting;
 import io.understudy.presence.ejabberd.EjabberdInstallation;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class HostCheck {
             problems.add(missingPackage("", "ejabberd", "ejabberd erlang-p1-pgsql"));
         }
         if (ServiceFiles.usesPeap(service) && TunnelSettings.program().isEmpty()) {
-            problems.add(missingPackage(SettingCatalog.PEAP, "FreeRADIUS", "freeradius"));
+            problems.add(missingPackage(FormSettings.PEAP, "FreeRADIUS", "freeradius"));
         }
         Map<String, String> environment = environment(service, layout);
         Path trial = ServiceFiles.root(data).resolve("check");
@@ -136,7 +137,7 @@ final class HostCheck {
     /** The parsers name the key first. */
     private static Problem rejected(ServiceType type, String message) {
         String key =
-                SettingCatalog.of(type).stream()
+                FormSettings.of(type).stream()
                         .map(Setting::key)
                         .filter(message::contains)
                         .min(Comparator.comparingInt(message::indexOf))
@@ -147,7 +148,7 @@ final class HostCheck {
 
     private List<Problem> missingPaths(ServiceType type, StoredService service) {
         List<Problem> problems = new ArrayList<>();
-        for (Setting setting : SettingCatalog.of(type)) {
+        for (Setting setting : FormSettings.of(type)) {
             String value = service.settings().get(setting.key());
             if (value != null && setting.kind() == Setting.Kind.HOST_PATH) {
                 SettingValues.paths(value)

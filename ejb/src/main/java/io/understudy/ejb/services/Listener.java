@@ -2,9 +2,11 @@ package io.understudy.ejb.services;
 
 import io.understudy.aaa.radsec.RadSecSettings;
 import io.understudy.aaa.server.RadiusSettings;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.devices.server.DeviceServiceSettings;
 import io.understudy.licences.server.LicenceSettings;
 import io.understudy.presence.settings.ChatFeatures;
+import io.understudy.presence.settings.PresenceKeys;
 import io.understudy.presence.settings.PresenceSettings;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -66,11 +68,14 @@ record Listener(String setting, boolean udp, List<String> addresses, int port) {
                         port ->
                                 all.add(
                                         new Listener(
-                                                ChatFeatures.WEB_PORT, false, addresses, port)));
+                                                PresenceKeys.WEB_PORT.key(),
+                                                false,
+                                                addresses,
+                                                port)));
         if (!features.pushServices().isEmpty()) {
             all.add(
                     new Listener(
-                            ChatFeatures.SERVER_PORT, false, addresses, features.serverPort()));
+                            PresenceKeys.S2S_PORT.key(), false, addresses, features.serverPort()));
         }
         return all;
     }
@@ -92,7 +97,13 @@ record Listener(String setting, boolean udp, List<String> addresses, int port) {
         settings.radSec()
                 .flatMap(RadSecSettings::port)
                 .ifPresent(
-                        port -> all.add(new Listener(RadSecSettings.PORT, false, addresses, port)));
+                        port ->
+                                all.add(
+                                        new Listener(
+                                                RadiusKeys.RADSEC_PORT.key(),
+                                                false,
+                                                addresses,
+                                                port)));
         return all;
     }
 

@@ -6,6 +6,7 @@ import io.understudy.pki.Pem;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.PrivateKeys;
 import io.understudy.pki.X509Certificates;
+import io.understudy.presence.settings.PresenceKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -73,7 +74,7 @@ final class ServiceCertificates {
                                     ? "radius." + hostLabel(cluster)
                                     : service.identity().name());
             case PRESENCE ->
-                    Optional.ofNullable(service.settings().get(SettingCatalog.DOMAIN))
+                    Optional.ofNullable(service.settings().get(PresenceKeys.DOMAIN.key()))
                             .map(domain -> domain.toLowerCase(Locale.ROOT))
                             .filter(domain -> domain.matches("[a-z0-9.-]{1,253}"));
             case DEVICES, LICENCES -> Optional.empty();

@@ -4,6 +4,7 @@ import io.understudy.ejb.services.StoredService.Identity;
 import io.understudy.node.service.BundledCommand;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
+import io.understudy.part.settings.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ final class ServiceFiles {
                 identity != null && ServiceCertificates.uploaded(type, service).isEmpty();
         if (type == ServiceType.RADIUS) {
             properties.put("data.directory", data.toAbsolutePath().resolve("radius").toString());
-            properties.remove(SettingCatalog.PEAP);
+            properties.remove(FormSettings.PEAP);
             if (!usesPeap(service)) {
                 properties.remove("radius.certificate-file");
                 properties.remove("radius.certificate-key-file");
@@ -59,7 +60,7 @@ final class ServiceFiles {
     }
 
     static boolean usesPeap(StoredService service) {
-        return "on".equals(service.settings().get(SettingCatalog.PEAP));
+        return "on".equals(service.settings().get(FormSettings.PEAP));
     }
 
     /** Nodes on one host listen at their own addresses, and the active one at the common one. */
@@ -94,9 +95,9 @@ final class ServiceFiles {
 
     /** A key that this release does not know goes to the service, which reports it. */
     private void add(String key, String value) {
-        if (key.startsWith(SettingCatalog.EXTRA_FILE)) {
-            files.put(key.substring(SettingCatalog.EXTRA_FILE.length()), value);
-        } else if (SettingCatalog.find(type, key).filter(Setting::isUploaded).isPresent()) {
+        if (key.startsWith(FormSettings.EXTRA_FILE)) {
+            files.put(key.substring(FormSettings.EXTRA_FILE.length()), value);
+        } else if (FormSettings.find(type, key).filter(Setting::isUploaded).isPresent()) {
             files.put(key, value);
             properties.put(key, key);
         } else {

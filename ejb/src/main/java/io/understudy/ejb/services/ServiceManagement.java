@@ -2,6 +2,7 @@ package io.understudy.ejb.services;
 
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.part.settings.Setting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,7 +60,7 @@ public interface ServiceManagement {
     /** Returns whether any of these settings names a command, or a file on the nodes. */
     static boolean isPrivileged(ServiceType type, Map<String, String> settings) {
         return settings.keySet().stream()
-                .flatMap(key -> SettingCatalog.find(type, key).stream())
+                .flatMap(key -> FormSettings.find(type, key).stream())
                 .anyMatch(Setting::isPrivileged);
     }
 

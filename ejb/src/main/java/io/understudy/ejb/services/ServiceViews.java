@@ -11,6 +11,8 @@ import io.understudy.ejb.services.ServiceView.ServiceNode;
 import io.understudy.ejb.services.ServiceView.ServiceState;
 import io.understudy.ejb.services.SettingsView.SettingField;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.part.settings.Setting;
+import io.understudy.presence.settings.PresenceKeys;
 import io.understudy.text.Messages;
 import io.understudy.text.Phrase;
 import java.time.Instant;
@@ -177,14 +179,14 @@ final class ServiceViews {
         StoredService service = stored.of(type);
         Stream<Setting> extraFiles =
                 service.settings().keySet().stream()
-                        .filter(key -> key.startsWith(SettingCatalog.EXTRA_FILE))
-                        .flatMap(key -> SettingCatalog.find(type, key).stream());
-        List<String> sections = SettingCatalog.of(type).stream().map(Setting::section).toList();
+                        .filter(key -> key.startsWith(FormSettings.EXTRA_FILE))
+                        .flatMap(key -> FormSettings.find(type, key).stream());
+        List<String> sections = FormSettings.of(type).stream().map(Setting::section).toList();
         return new SettingsView(
                 type.id(),
                 service.revision(),
                 isManaged(type),
-                Stream.concat(SettingCatalog.of(type).stream(), extraFiles)
+                Stream.concat(FormSettings.of(type).stream(), extraFiles)
                         .sorted(
                                 Comparator.comparingInt(
                                         setting -> sections.indexOf(setting.section())))
@@ -194,18 +196,18 @@ final class ServiceViews {
 
     private SettingField field(Setting setting, String value) {
         Messages texts = Messages.in(locale);
-        String label = setting.key().startsWith(SettingCatalog.EXTRA_FILE) ? "file" : setting.key();
+        String label = setting.key().startsWith(FormSettings.EXTRA_FILE) ? "file" : setting.key();
         return new SettingField(
                 setting.key(),
                 setting.section(),
                 texts.text("services.section." + setting.section()),
                 texts.text("services.setting." + label),
-                setting.kind().fieldType(),
+                FormSettings.fieldType(setting),
                 setting.choices(),
                 setting.defaultValue(),
                 setting.isUploaded() ? null : value,
                 value != null,
-                setting.key().equals(SettingCatalog.DOMAIN),
+                setting.key().equals(PresenceKeys.DOMAIN.key()),
                 setting.isPrivileged());
     }
 

@@ -3,8 +3,9 @@ package io.understudy.ejb.services;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.ejb.services.Setting.Kind;
 import io.understudy.node.face.InvalidConfigurationException;
+import io.understudy.part.settings.Setting;
+import io.understudy.part.settings.Setting.Kind;
 import io.understudy.pki.Pem;
 import io.understudy.text.Phrase;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,7 @@ final class SettingValues {
 
     private static Setting known(ServiceType type, String key)
             throws InvalidConfigurationException {
-        Optional<Setting> setting = SettingCatalog.find(type, key);
+        Optional<Setting> setting = FormSettings.find(type, key);
         if (setting.isEmpty()) {
             throw invalid(
                     key,
@@ -77,7 +78,7 @@ final class SettingValues {
                     Phrase.of("services.not-one-line", MAX_TEXT),
                     Phrase.of("services.correct"));
         }
-        if (setting.key().equals(SettingCatalog.PEAP) && !setting.choices().contains(text)) {
+        if (setting.key().equals(FormSettings.PEAP) && !setting.choices().contains(text)) {
             throw invalid(
                     setting.key(),
                     Phrase.of("services.not-a-choice", String.join(", ", setting.choices())),

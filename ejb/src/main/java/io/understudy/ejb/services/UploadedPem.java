@@ -1,7 +1,8 @@
 package io.understudy.ejb.services;
 
 import io.understudy.core.config.parse.Problem;
-import io.understudy.ejb.services.Setting.Kind;
+import io.understudy.part.settings.Setting;
+import io.understudy.part.settings.Setting.Kind;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.PrivateKeys;
 import io.understudy.pki.X509Certificates;
@@ -36,7 +37,7 @@ final class UploadedPem {
     static List<Problem> check(
             ServiceType type, Map<String, String> settings, Set<String> changed, Instant now) {
         List<Problem> problems = new ArrayList<>();
-        for (Setting setting : SettingCatalog.of(type)) {
+        for (Setting setting : FormSettings.of(type)) {
             String text = settings.get(setting.key());
             boolean combined = setting.kind() == Kind.CERTIFICATES_AND_KEY;
             String keySetting = combined ? setting.key() : setting.key().replace(CERTIFICATE, KEY);

@@ -4,12 +4,9 @@ import static io.understudy.ejb.services.ServiceType.LICENCES;
 import static io.understudy.ejb.services.ServiceType.RADIUS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.aaa.server.RadiusSettings;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.text.Messages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,61 +14,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The generated files, as the services' own parsers read them. */
 class HostCheckTest {
 
     private static final String NETWORK = "127.91.7";
-    private static final Set<String> FILE_ONLY =
-            Set.of(
-                    "node.name",
-                    "data.directory",
-                    "radius.policy-file",
-                    "database.addresses",
-                    "database.name",
-                    "database.user",
-                    "database.password-file");
 
     private final GroupLayout layout = Sites.layout(NETWORK, "");
 
     @TempDir Path data;
-
-    @ParameterizedTest
-    @EnumSource(ServiceType.class)
-    void theCatalogHasEachKeyOfTheParserWithALabel(ServiceType type) throws IOException {
-        Path file = Files.writeString(data.resolve("unknown.properties"), "unknown=1");
-        String message =
-                assertThrows(
-                                IllegalArgumentException.class,
-                                () -> Listener.read(type, file, Map.of(), ""))
-                        .getMessage();
-        Set<String> parsed =
-                new TreeSet<>(
-                        List.of(
-                                message.substring(
-                                                message.lastIndexOf('[') + 1, message.length() - 1)
-                                        .split(", ")));
-        parsed.removeAll(FILE_ONLY);
-
-        Set<String> offered = new TreeSet<>();
-        for (Setting setting : SettingCatalog.of(type)) {
-            offered.add(setting.key());
-            assertTrue(
-                    Messages.in(Locale.ENGLISH).has("services.setting." + setting.key()),
-                    setting.key());
-        }
-        offered.remove(SettingCatalog.PEAP);
-
-        assertEquals(parsed, offered, "Add the key to SettingCatalog.");
-    }
 
     @Test
     void aPortInUseIsNamedWithNodeAndProcessUnlessTheServiceHasIt() throws IOException {

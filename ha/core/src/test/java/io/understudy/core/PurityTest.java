@@ -26,7 +26,10 @@ class PurityTest {
                     .should()
                     .dependOnClassesThat()
                     .resideOutsideOfPackages(
-                            "io.understudy.core..", "io.understudy.encoding", "java..");
+                            "io.understudy.core..",
+                            "io.understudy.encoding",
+                            "io.understudy.text",
+                            "java..");
 
     @ArchTest
     static final ArchRule features_do_not_go_in_circles =

@@ -104,11 +104,6 @@ public final class Messages {
         return matcher.appendTail(result).toString();
     }
 
-    /** Returns a sentence as a part of another: without its full stop. */
-    public static String part(String sentence) {
-        return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
-    }
-
     /**
      * Returns the sentence of an event.
      *

@@ -46,8 +46,9 @@ class LegacyMessagesTest {
 
     @Test
     void anEventTellsItsCauseInTheReadersLanguage() {
-        Map<String, String> details =
-                Map.of("node", "beta", "why", Phrase.of("heard.exit", 3).toString());
+        Map<String, String> stored =
+                Map.of("node", "beta", "why", "its process ended with status 3");
+        Map<String, Object> details = Phrase.merged(stored, LegacyMessages.parse(stored));
         assertEquals(
                 "서비스",
                 Messages.in(Locale.KOREA)

@@ -182,4 +182,43 @@ class PhraseTest {
         assertTrue(read.known());
         assertFalse(Phrase.of("on-node", "beta", Phrase.of("of-a-newer-version")).known());
     }
+
+    /** A missing argument would leave a gap in the sentence, and a surplus one would be lost. */
+    @Test
+    void everyMessageIsGivenTheArgumentsOfItsText() throws IOException {
+        Map<String, String> english = Phrase.texts(Locale.ENGLISH);
+        Pattern call = Pattern.compile("Phrase\\s*\\.of\\((?=\\s*\"([^\"]+)\"\\s*[,)])");
+        List<String> wrong = new ArrayList<>();
+        for (Path source : sources()) {
+            String text = Files.readString(source);
+            for (MatchResult found : call.matcher(text).results().toList()) {
+                String flat =
+                        TEXT.matcher(
+                                        arguments(text, found.end())
+                                                .replaceAll("'.'|//[^\"\\n]*\\n", ""))
+                                .replaceAll("");
+                for (String outer = "";
+                        !outer.equals(flat);
+                        flat = flat.replaceAll("\\([^()]*\\)|<\\w+, \\w+>", "")) {
+                    outer = flat;
+                }
+                long given = flat.chars().filter(c -> c == ',').count();
+                int used =
+                        Pattern.compile("\\{(\\d)}")
+                                .matcher(english.getOrDefault(found.group(1), ""))
+                                .results()
+                                .mapToInt(place -> Integer.parseInt(place.group(1)) + 1)
+                                .max()
+                                .orElse(0);
+                if (english.containsKey(found.group(1))
+                        && given != used
+                        && !flat.contains(".toArray")) {
+                    wrong.add(
+                            "%s: %s has %d of %d"
+                                    .formatted(source.getFileName(), found.group(1), given, used));
+                }
+            }
+        }
+        assertEquals(List.of(), wrong);
+    }
 }

@@ -1,7 +1,6 @@
 package io.understudy.web.house;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -51,6 +50,8 @@ class LayersTest {
                     "io.understudy.cluster.witness.WitnessMain",
                     "io.understudy.cluster.witness.CommandLine");
 
+    @ArchTest static final ArchTests DATA = ArchTests.in(DataLayerRules.class);
+
     @ArchTest static final ArchTests MODULES = ArchTests.in(ModuleRules.class);
 
     @ArchTest
@@ -61,7 +62,10 @@ class LayersTest {
                     .should()
                     .onlyDependOnClassesThat()
                     .resideInAnyPackage(
-                            "java..", "io.understudy.core..", "io.understudy.encoding..")
+                            "java..",
+                            "io.understudy.core..",
+                            "io.understudy.encoding..",
+                            "io.understudy.text")
                     .because(
                             "the core decides and touches nothing: put the interface (port) into"
                                     + " core and what needs a library into cluster, host or node");
@@ -70,7 +74,10 @@ class LayersTest {
     static final ArchRule CORE_HAS_NO_THREAD_FILE_OR_SOCKET =
             noClasses()
                     .that()
-                    .resideInAnyPackage("io.understudy.core..", "io.understudy.encoding..")
+                    .resideInAnyPackage(
+                            "io.understudy.core..",
+                            "io.understudy.encoding..",
+                            "io.understudy.text")
                     .should()
                     .dependOnClassesThat(
                             resideInAnyPackage("java.net..", "java.nio..", "java.sql..")
@@ -173,7 +180,7 @@ class LayersTest {
     static final ArchRule BATCH_ASKS_THROUGH_ACCESS =
             noClasses()
                     .that()
-                    .resideInAPackage("io.understudy.batch..")
+                    .resideInAnyPackage("io.understudy.batch..", "io.understudy.backup..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(
@@ -196,7 +203,7 @@ class LayersTest {
                             "io.understudy.node",
                             "io.understudy.node.access..",
                             "io.understudy.node.configuration..",
-                            "io.understudy.node.database..",
+                            "io.understudy.storage..",
                             "io.understudy.node.history..",
                             "io.understudy.node.instance..",
                             "io.understudy.node.operate..",
@@ -206,20 +213,6 @@ class LayersTest {
                     .because(
                             "a face asks io.understudy.node.face: add a method to the subject's"
                                     + " interface there");
-
-    @ArchTest
-    static final ArchRule WEB_ASKS_OF_COPIES_THROUGH_CONTROL =
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.understudy.web..")
-                    .should()
-                    .dependOnClassesThat(
-                            resideInAPackage("io.understudy.batch..")
-                                    .and(
-                                            DescribedPredicate.not(
-                                                    resideInAPackage(
-                                                            "io.understudy.batch.control.."))))
-                    .because("a face asks io.understudy.batch.control: add a method there");
 
     @ArchTest
     static final ArchRule RESOURCES_CALL_SERVICE_BEANS =

@@ -39,6 +39,8 @@ class PeerProtocolTest {
                         .importPackages(
                                 "io.understudy.cluster",
                                 "io.understudy.node",
+                                "io.understudy.storage",
+                                "io.understudy.backup",
                                 "io.understudy.access",
                                 "io.understudy.alerts",
                                 "io.understudy.ejb",

@@ -31,7 +31,8 @@ class PurePackagesTest {
             classes()
                     .should()
                     .onlyDependOnClassesThat(
-                            resideInAnyPackage("java..", "io.understudy.core..")
+                            resideInAnyPackage(
+                                            "java..", "io.understudy.core..", "io.understudy.text")
                                     .or(resideInAnyPackage(PURE)))
                     .because("code that needs a library or the node belongs in a service class");
 }

@@ -16,7 +16,7 @@ class SignpostsTest {
 
     private static final Pattern PLACE =
             Pattern.compile(
-                    "`((?:core|cluster|host|node|access|alerts|ejb|batch|web|cli|part|aaa|devices|licences|presence)"
+                    "`((?:core|cluster|host|storage|backup|node|access|alerts|ejb|batch|web|cli|part|aaa|devices|licences|presence)"
                             + "(?:\\.[a-z]+)*(?:\\.[A-Z]\\w+)?)[`.]");
 
     /** Keys of a node file look like packages. */

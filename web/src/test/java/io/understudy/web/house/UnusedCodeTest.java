@@ -48,7 +48,7 @@ class UnusedCodeTest {
     /** Events inside that show nowhere else; only tests have to know them. */
     private static final Set<String> OBSERVED =
             Set.of(
-                    "CopyEngine.has",
+                    "Snapshots.has",
                     "EventWaiters.readers",
                     "Gravity.weighed",
                     "Heartbeat.refusedBeats",

@@ -28,8 +28,6 @@ final class DeliveryPool {
     /** Queue capacity. Each destination has at most one delivery in progress. */
     private static final int WAITING = 64;
 
-    private static final long IDLE_SECONDS = 30;
-
     private final Map<Channel, NotificationSender> senders;
     private final Executor firstAttempts;
     private final Executor retries;

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A cold database with what the configuration in force says around it. */
-record Cold(InstanceConfiguration of, CopyPlan plan, ColdDatabase database) implements Phrased {
+public record Cold(InstanceConfiguration of, CopyPlan plan, ColdDatabase database)
+        implements Phrased {
 
     /** Returns all of an instance that has some. */
     static List<Cold> all(InstanceConfiguration instance) {

@@ -17,7 +17,7 @@ import java.util.Deque;
  *
  * @param closed what is closed in the end, the newest first
  */
-record ColdComponents(
+public record ColdComponents(
         Places places,
         RunScheduler scheduler,
         ReceivedSets arrivals,

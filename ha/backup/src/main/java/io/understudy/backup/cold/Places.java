@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Where the cold databases and their sets are on this node. */
-final class Places implements EngineSource {
+public final class Places implements EngineSource {
 
     private static final String SCRATCH = "scratch";
 

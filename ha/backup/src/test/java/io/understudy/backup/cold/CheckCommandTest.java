@@ -38,7 +38,9 @@ class CheckCommandTest {
         assertEquals(
                 "b has 1 of 2, c has nothing of 5, d has 4 of nothing",
                 RestoreWork.differences(
-                        Map.of("a", 1L, "b", 2L, "c", 5L), Map.of("a", 1L, "b", 1L, "d", 4L)));
+                                Map.of("a", 1L, "b", 2L, "c", 5L),
+                                Map.of("a", 1L, "b", 1L, "d", 4L))
+                        .toString());
     }
 
     private void check(String script) throws Exception {

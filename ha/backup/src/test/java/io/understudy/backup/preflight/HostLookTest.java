@@ -50,7 +50,7 @@ class HostLookTest {
                     look.facts(
                             PreflightTest.plan(
                                     CopyPlan.Mode.STANDBY, database("hangs"), database("well")));
-            assertEquals("no answer within 3000 ms", facts.databases().get(0).problem());
+            assertEquals("no answer within 3000 ms", facts.databases().get(0).problem().toString());
             assertNull(facts.databases().get(0).engine());
             assertEquals("2.2.224", facts.databases().get(1).engine().version());
             assertTrue(facts.backup().free() > 0, "free space where no directory is yet");

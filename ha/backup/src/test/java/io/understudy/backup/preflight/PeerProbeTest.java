@@ -84,6 +84,6 @@ class PeerProbeTest {
         assertTrue(rounds.value().isEmpty());
         assertEquals(
                 "beta failed to answer /copies/preflight: beta does not know /copies/preflight.",
-                rounds.problem());
+                rounds.problem().toString());
     }
 }

@@ -91,7 +91,7 @@ class RunPartTest {
         assertFalse(part.due());
         pass(Duration.ofSeconds(2));
         assertTrue(part.due());
-        assertEquals("beta does not answer.", part.view().problem());
+        assertEquals("beta does not answer.", part.view().problem().toString());
     }
 
     @Test
@@ -122,7 +122,7 @@ class RunPartTest {
         part.done();
         part.stopped(Phrase.plain("late"), Phrase.plain("late"));
         assertEquals("FAILED", part.view().state());
-        assertEquals("The disk is full.", part.view().problem());
+        assertEquals("The disk is full.", part.view().problem().toString());
         assertNull(part.view().percent());
     }
 

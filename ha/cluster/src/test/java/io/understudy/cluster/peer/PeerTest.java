@@ -462,8 +462,8 @@ class PeerTest {
             try (InputStream in =
                     alpha.open(BETA, PeerEndpoint.stream("/data", Void.class), null, LIMIT)) {
                 return new String(in.readAllBytes(), US_ASCII);
-            } catch (PeerException e) {
-                assertEquals(Kind.REFUSED, e.kind());
+            } catch (IOException e) {
+                assertEquals(Kind.REFUSED, ((PeerException) e.getCause()).kind());
                 assertTrue(e.getMessage().contains("secret of the nodes"), e.getMessage());
                 return "";
             }

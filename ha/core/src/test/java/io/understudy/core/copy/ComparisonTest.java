@@ -244,7 +244,7 @@ here.program=-            | CLIENT_PROGRAMS | UNKNOWN | Make sure that the dump 
         LinkFacts reversed = link.reversed();
         assertEquals(Optional.of(Duration.ofSeconds(-3)), reversed.ahead().value());
         assertEquals(Optional.of(12_000_000L), reversed.sent().value());
-        assertEquals("shut", reversed.portThere().value().get().refusal());
+        assertEquals("shut", reversed.portThere().value().get().refusal().toString());
         assertEquals(link, reversed.reversed());
     }
 

@@ -76,7 +76,7 @@ class NightShiftTest {
     private static String told(Headline headline, Locale language) {
         Messages words = Messages.in(language);
         return Stream.of(headline.what(), headline.why(), headline.next())
-                        .map(s -> words.text(s.key(), s.values()))
+                        .map(s -> words.text(s.key(), s.arguments()))
                         .collect(Collectors.joining("\n"))
                 + (headline.remedy() == null ? "" : "\n[" + headline.remedy() + "]")
                 + "\n";

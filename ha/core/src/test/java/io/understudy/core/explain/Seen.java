@@ -7,6 +7,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.Headline;
+import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -315,7 +316,7 @@ final class Seen {
                         false,
                         null,
                         times,
-                        Phrase.plain(how),
+                        message(how),
                         null));
         return this;
     }
@@ -329,7 +330,7 @@ final class Seen {
                 condition,
                 0,
                 null,
-                Phrase.plain(problem),
+                message(problem),
                 "AUTOMATIC",
                 byHand,
                 null,
@@ -352,7 +353,7 @@ final class Seen {
                 condition,
                 0,
                 null,
-                Phrase.plain(problem),
+                message(problem),
                 mode,
                 false,
                 null,
@@ -482,7 +483,7 @@ final class Seen {
                         "2026-11-20T09:00:00Z",
                         "1.1",
                         problem == null,
-                        Phrase.plain(problem),
+                        message(problem),
                         members,
                         List.of(group),
                         null,
@@ -525,7 +526,7 @@ final class Seen {
                                 .filter(w -> inSync.size() == 1 || !w.action().equals("SYNC"))
                                 .map(w -> w.action() + " " + w.obstacle())
                                 .toList(),
-                Phrase.plain(
+                message(
                         part.facts().stream()
                                 .map(f -> f.values().get("problem"))
                                 .filter(Objects::nonNull)
@@ -550,5 +551,10 @@ final class Seen {
                 List.of(),
                 losses.get(name),
                 null);
+    }
+
+    /** Returns the coded message that has this English text; null for null. */
+    static Phrase message(String english) {
+        return english == null ? null : LegacyMessages.parse(english);
     }
 }

@@ -40,7 +40,7 @@ class TwoServersTest {
                 1000,
                 PARTED,
                 mayAsk,
-                Phrase.plain(problem),
+                Seen.message(problem),
                 null,
                 arbiter,
                 null,
@@ -59,7 +59,7 @@ class TwoServersTest {
                 PARTED,
                 true,
                 null,
-                Phrase.plain(peerProblem),
+                Seen.message(peerProblem),
                 arbiter,
                 peerConfigured,
                 null);

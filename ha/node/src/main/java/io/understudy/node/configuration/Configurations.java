@@ -405,7 +405,7 @@ public final class Configurations {
         } catch (ExecutionException e) {
             throw new RefusedException(
                     ErrorCode.OUTCOME_UNKNOWN,
-                    Phrase.of("no-majority-members-confirmed", e.getCause().getMessage()));
+                    Phrase.of("no-majority-members-confirmed", e.getCause()));
         } catch (TimeoutException e) {
             throw new RefusedException(
                     ErrorCode.OUTCOME_UNKNOWN,

@@ -157,6 +157,6 @@ public record Departures(
                                 cause instanceof NoQuorumException
                                         ? ErrorCode.NO_MAJORITY
                                         : ErrorCode.OUTCOME_UNKNOWN,
-                                Phrase.plain(String.valueOf(cause.getMessage()))));
+                                Phrase.cause(cause)));
     }
 }

@@ -80,9 +80,7 @@ public record Emergencies(
         Throwable cause = error instanceof CompletionException ? error.getCause() : error;
         if (cause instanceof NoQuorumException) {
             return new RefusedException(
-                    ErrorCode.REFUSED,
-                    Phrase.plain(cause.getMessage()),
-                    Phrase.of("start-every-member-or"));
+                    ErrorCode.REFUSED, Phrase.cause(cause), Phrase.of("start-every-member-or"));
         }
         return new RefusedException(
                 ErrorCode.OUTCOME_UNKNOWN, Phrase.plain(String.valueOf(cause.getMessage())));

@@ -121,7 +121,8 @@ class LaneTest {
     void everyStepThatDidNotSucceedHasAReasonInWords() throws Exception {
         Lane lane = lane();
         lane.execute(step(1, Step.DATABASE_STOP));
-        assertEquals(Optional.of("DATABASE_STOP was FAILED"), nextEnd().problem());
+        assertEquals(
+                Optional.of("DATABASE_STOP was FAILED"), nextEnd().problem().map(Phrase::toString));
         lane.execute(step(2, Step.DATABASE_PRIMARY));
         assertEquals(Optional.of("the port is taken"), nextEnd().problem());
         lane.execute(step(3, Step.DATABASE_STANDBY));

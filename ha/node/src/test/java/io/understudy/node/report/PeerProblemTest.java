@@ -47,11 +47,12 @@ class PeerProblemTest {
         assertEquals(
                 Optional.of("second"),
                 PeerProblem.newest(
-                        List.of(
-                                told(EventCode.FAILED_MODE, "first"),
-                                told(EventCode.FAILED_MODE, "second"),
-                                told(EventCode.LEASE_CLAIMED, "no failure"),
-                                new Effect.Nudge())));
+                                List.of(
+                                        told(EventCode.FAILED_MODE, "first"),
+                                        told(EventCode.FAILED_MODE, "second"),
+                                        told(EventCode.LEASE_CLAIMED, "no failure"),
+                                        new Effect.Nudge()))
+                        .map(Phrase::toString));
     }
 
     private static Effect told(EventCode code, String why) {

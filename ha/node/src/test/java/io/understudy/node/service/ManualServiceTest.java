@@ -23,6 +23,7 @@ import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.Spawner;
 import io.understudy.host.process.StopMode;
+import io.understudy.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,7 +148,9 @@ class ManualServiceTest {
         runner.stopByHand("web").toCompletableFuture().get(15, TimeUnit.SECONDS);
         assertEquals(ServiceCondition.STOPPED, facts("web").condition());
         assertTrue(facts("web").byHand());
-        assertEquals(Optional.of("service 'web': it was stopped manually"), facts("web").problem());
+        assertEquals(
+                Optional.of("service 'web': it was stopped manually"),
+                facts("web").problem().map(Phrase::toString));
         TimeUnit.MILLISECONDS.sleep(300);
         assertEquals(ServiceCondition.STOPPED, facts("web").condition());
         assertTrue(runner.startByHand("web"));

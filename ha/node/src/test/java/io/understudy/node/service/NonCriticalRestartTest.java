@@ -104,7 +104,9 @@ class NonCriticalRestartTest {
 
         run(3_000, new ProbeResult(Outcome.NOT_READY, Phrase.plain("starting")), 1);
 
-        assertEquals(Optional.of("service 'radius': it ended"), service.facts(now).problem());
+        assertEquals(
+                Optional.of("service 'radius': it ended"),
+                service.facts(now).problem().map(Phrase::toString));
     }
 
     @Test
@@ -114,7 +116,9 @@ class NonCriticalRestartTest {
 
         assertEquals(List.of(), launches);
         assertEquals(ServiceCondition.DOWN, service.condition());
-        assertEquals(Optional.of("service 'radius': wrong key"), service.facts(now).problem());
+        assertEquals(
+                Optional.of("service 'radius': wrong key"),
+                service.facts(now).problem().map(Phrase::toString));
     }
 
     @Test
@@ -122,7 +126,9 @@ class NonCriticalRestartTest {
         run(5_000, new ProbeResult(Outcome.GOOD, Phrase.plain("keys differ")), 1);
 
         assertEquals(ServiceCondition.RUNNING, service.condition());
-        assertEquals(Optional.of("service 'radius': keys differ"), service.facts(now).problem());
+        assertEquals(
+                Optional.of("service 'radius': keys differ"),
+                service.facts(now).problem().map(Phrase::toString));
         run(5_000, ProbeResult.GOOD, 1);
         assertEquals(Optional.empty(), service.facts(now).problem());
     }

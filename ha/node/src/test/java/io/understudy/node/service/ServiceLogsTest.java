@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
@@ -14,6 +13,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.LogSource;
+import io.understudy.json.Json;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ServiceLogView;
 import java.io.IOException;
@@ -68,8 +68,7 @@ class ServiceLogsTest {
                    {"name": "radius", "node": "alpha", "critical": true, %s}]}]}]}
                 """
                         .formatted(contact, instance, onAlpha);
-        return LogSource.of(
-                new ObjectMapper().readValue(view, ClusterView.class), "demo", "radius");
+        return LogSource.of(Json.LENIENT.readValue(view, ClusterView.class), "demo", "radius");
     }
 
     @Test

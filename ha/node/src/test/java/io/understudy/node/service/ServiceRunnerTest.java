@@ -351,7 +351,8 @@ class ServiceRunnerTest {
             assertEquals(
                     "HTTP probe of " + base + "/bad answered 503",
                     ServiceProber.ask(new Probe.Http(base + "/bad"), null, Duration.ofSeconds(2))
-                            .problem());
+                            .problem()
+                            .toString());
         } finally {
             server.stop(0);
         }

@@ -56,8 +56,8 @@ record LocalDifference(DatabasePlace place, Sessions own) {
                         place,
                         String.join(", ", names),
                         first,
-                        here.getOrDefault(first, "not set"),
-                        there.getOrDefault(first, "not set"),
+                        here.getOrDefault(first, "-"),
+                        there.getOrDefault(first, "-"),
                         upstream.node()));
     }
 

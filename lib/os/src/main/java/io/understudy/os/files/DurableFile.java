@@ -59,11 +59,6 @@ public final class DurableFile {
         replace(file, permissions, channel -> write(channel, content), NO_CRASH);
     }
 
-    /** As {@link #replace(Path, byte[])}, for content of any size. */
-    public static void replace(Path file, Content content) throws IOException {
-        replace(file, PRIVATE, content, NO_CRASH);
-    }
-
     /** Writes the new content of a file. */
     public interface Content {
         void writeTo(FileChannel channel) throws IOException;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A file of properties in which paths are relative to its directory, and {@code ${NAME}} is a
@@ -45,11 +47,11 @@ public final class PartFile {
     /**
      * Reads a file.
      *
-     * @param keys that mean something, beside the usual ones
+     * @param catalog the keys that it may have, beside the usual ones
      * @throws IOException if it cannot be read
      * @throws IllegalArgumentException if something in it is wrong; the message says what
      */
-    public static PartFile read(Path file, Map<String, String> environment, Set<String> keys)
+    public static PartFile read(Path file, Map<String, String> environment, SettingCatalog catalog)
             throws IOException {
         Properties properties = new Properties();
         String text =
@@ -60,8 +62,8 @@ public final class PartFile {
                                                 "the file is not in Unicode: save it as UTF-8"));
         properties.load(new StringReader(text));
         properties.replaceAll((key, value) -> expanded(bare(key, value), environment));
-        Set<String> known = new TreeSet<>(keys);
-        known.addAll(USUAL_KEYS);
+        Set<String> known = new TreeSet<>(USUAL_KEYS);
+        catalog.all().forEach(setting -> known.add(setting.key()));
         Set<String> unknown = new TreeSet<>(properties.stringPropertyNames());
         unknown.removeAll(known);
         if (!unknown.isEmpty()) {
@@ -95,13 +97,41 @@ public final class PartFile {
     }
 
     /** Returns a value; empty if the file does not have it. */
-    public Optional<String> text(String key) {
+    public Optional<String> text(Setting setting) {
+        return text(setting.key());
+    }
+
+    Optional<String> text(String key) {
         return Optional.ofNullable(properties.getProperty(key)).map(String::strip);
     }
 
+    /** Returns a value, or its default. */
+    public String value(Setting setting) {
+        return text(setting).orElse(setting.defaultValue());
+    }
+
+    /** Returns whether the file has a key that starts with {@code prefix}. */
+    public boolean hasAny(String prefix) {
+        return properties.stringPropertyNames().stream().anyMatch(key -> key.startsWith(prefix));
+    }
+
     /** Returns a path; empty if the file does not have it. */
-    public Optional<Path> path(String key) {
-        return text(key).map(directory::resolve);
+    public Optional<Path> path(Setting setting) {
+        return text(setting).map(directory::resolve);
+    }
+
+    /** Returns paths that are separated by commas. */
+    public List<Path> paths(Setting setting) {
+        return Stream.of(value(setting).split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(directory::resolve)
+                .toList();
+    }
+
+    /** Returns the directory for the service's own files; empty if the file names none. */
+    public Optional<Path> dataDirectory() {
+        return text("data.directory").map(directory::resolve);
     }
 
     /** Returns a path below the directory of the file. */
@@ -109,16 +139,28 @@ public final class PartFile {
         return directory.resolve(name);
     }
 
-    /** Returns a number from 1 on. */
-    public int number(String key, int usual, int most) {
-        String text = text(key).orElse(Integer.toString(usual));
-        if (text.matches("\\d{1,9}")) {
-            int number = Integer.parseInt(text);
-            if (number >= 1 && number <= most) {
-                return number;
-            }
+    /** Returns a number, or its default. */
+    public int number(Setting setting) {
+        return optionalNumber(setting).orElseThrow();
+    }
+
+    /** Returns a number or its default; empty if it is off, or has neither value nor default. */
+    public Optional<Integer> optionalNumber(Setting setting) {
+        String text = value(setting);
+        boolean canBeOff = setting.kind() == Setting.Kind.NUMBER_OR_OFF;
+        if ((text.isEmpty() && text(setting).isEmpty())
+                || (canBeOff && text.equalsIgnoreCase("off"))) {
+            return Optional.empty();
         }
-        throw new IllegalArgumentException(key + " takes a number from 1 to " + most);
+        int number = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+        if (number < 1 || number > setting.max()) {
+            throw new IllegalArgumentException(
+                    setting
+                            + " takes a number from 1 to "
+                            + setting.max()
+                            + (canBeOff ? ", or off" : ""));
+        }
+        return Optional.of(number);
     }
 
     /**
@@ -149,7 +191,8 @@ public final class PartFile {
                                         addresses.replaceAll("\\s", ""),
                                         text("database.name").orElse(usual),
                                         text("database.user").orElse(usual),
-                                        path("database.password-file")
+                                        text("database.password-file")
+                                                .map(directory::resolve)
                                                 .map(Path::toString)
                                                 .orElse(""),
                                         program));

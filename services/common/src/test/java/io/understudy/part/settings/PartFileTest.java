@@ -21,7 +21,7 @@ class PartFileTest {
 
     private PartFile read(byte[] content) throws IOException {
         Path file = Files.write(directory.resolve("part.properties"), content);
-        return PartFile.read(file, Map.of(), Set.of());
+        return PartFile.read(file, Map.of(), new SettingCatalog());
     }
 
     private String refusal(byte[] content) {

@@ -8,7 +8,6 @@ import java.time.DateTimeException;
 import java.time.LocalTime;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The service's settings, as its configuration file has them.
@@ -29,10 +28,6 @@ public record DeviceServiceSettings(
         Optional<Path> stateFile) {
 
     private static final String PROGRAM = "understudy-devices";
-    private static final String KEY_FILE = "devices.key-file";
-    private static final String TEMPLATES = "devices.templates";
-    private static final String CHECK = "devices.check-at";
-    private static final String USUAL_CHECK = "02:30";
 
     /**
      * Reads a file of properties.
@@ -43,22 +38,22 @@ public record DeviceServiceSettings(
      */
     public static DeviceServiceSettings read(
             Path file, Map<String, String> environment, String hostName) throws IOException {
-        PartFile settings = PartFile.read(file, environment, Set.of(KEY_FILE, TEMPLATES, CHECK));
+        PartFile settings = PartFile.read(file, environment, DeviceKeys.ALL);
         return new DeviceServiceSettings(
                 settings.node(hostName),
                 settings.database("devices", PROGRAM)
                         .or(() -> settings.toldDatabase(PROGRAM))
                         .orElseThrow(
                                 () -> new IllegalArgumentException("it needs database.addresses")),
-                settings.path(KEY_FILE)
+                settings.path(DeviceKeys.KEY_FILE)
                         .orElseThrow(
                                 () ->
                                         new IllegalArgumentException(
                                                 "it needs "
-                                                        + KEY_FILE
+                                                        + DeviceKeys.KEY_FILE
                                                         + ": passwords of devices are never stored in clear text")),
-                settings.path(TEMPLATES),
-                time(settings.text(CHECK).orElse(USUAL_CHECK)),
+                settings.path(DeviceKeys.TEMPLATES),
+                time(settings.value(DeviceKeys.CHECK_AT)),
                 settings.stateFile());
     }
 
@@ -66,7 +61,11 @@ public record DeviceServiceSettings(
         try {
             return LocalTime.parse(text);
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException(CHECK + " takes a time like " + USUAL_CHECK, e);
+            throw new IllegalArgumentException(
+                    DeviceKeys.CHECK_AT
+                            + " takes a time like "
+                            + DeviceKeys.CHECK_AT.defaultValue(),
+                    e);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.understudy.licences.store.LicenceFields;
 import io.understudy.licences.view.LicensedHost;
 import io.understudy.part.settings.ListenPorts;
 import io.understudy.part.settings.PartFile;
+import io.understudy.part.settings.Setting;
 import io.understudy.part.store.PartDatabase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -45,20 +45,6 @@ public record LicenceSettings(
         Optional<Path> stateFile) {
 
     private static final String PROGRAM = "understudy-licences";
-    private static final String KEY_FILE = "licences.key-file";
-    private static final String PORT = "licences.port";
-    private static final String ADDRESSES = "licences.addresses";
-    private static final String ACTIVE_ADDRESSES = "licences.active-addresses";
-    private static final String GRACE = "licences.grace-days";
-    private static final String LAPSE = "licences.lapse-days";
-    private static final String EVERY = "licences.synchronise-minutes";
-    private static final String HOST_FILE = "licences.host-file";
-    private static final String CLASS = "licences.class";
-    private static final int USUAL_PORT = 8444;
-    private static final int USUAL_DAYS = 90;
-    private static final int MOST_DAYS = 3650;
-    private static final int USUAL_MINUTES = 60;
-    private static final int MOST_MINUTES = 43_200;
 
     /**
      * Reads a file of properties.
@@ -69,52 +55,41 @@ public record LicenceSettings(
      */
     public static LicenceSettings read(Path file, Map<String, String> environment, String hostName)
             throws IOException {
-        PartFile settings =
-                PartFile.read(
-                        file,
-                        environment,
-                        Set.of(
-                                KEY_FILE,
-                                PORT,
-                                ADDRESSES,
-                                ACTIVE_ADDRESSES,
-                                GRACE,
-                                LAPSE,
-                                EVERY,
-                                HOST_FILE,
-                                CLASS));
-        List<String> active = addresses(settings, ACTIVE_ADDRESSES, "");
-        List<String> addresses = addresses(settings, ADDRESSES, active.isEmpty() ? "0.0.0.0" : "");
+        PartFile settings = PartFile.read(file, environment, LicenceKeys.ALL);
+        List<String> active = addresses(settings, LicenceKeys.ACTIVE_ADDRESSES, "");
+        List<String> addresses =
+                addresses(settings, LicenceKeys.ADDRESSES, active.isEmpty() ? "0.0.0.0" : "");
         List<String> all = Stream.concat(addresses.stream(), active.stream()).toList();
-        int port = settings.number(PORT, USUAL_PORT, 65_535);
+        int port = settings.number(LicenceKeys.PORT);
         return new LicenceSettings(
                 new LicensedHost(
                         settings.node(hostName),
                         hostId(settings),
-                        LicenceFields.plain(settings.text(CLASS).orElse(""))),
+                        LicenceFields.plain(settings.value(LicenceKeys.CLASS))),
                 environment.getOrDefault("UNDERSTUDY_INSTANCE", ""),
                 settings.database("licences", PROGRAM)
                         .or(() -> settings.toldDatabase(PROGRAM))
                         .orElseThrow(
                                 () -> new IllegalArgumentException("it needs database.addresses")),
-                settings.path(KEY_FILE)
+                settings.path(LicenceKeys.KEY_FILE)
                         .orElseThrow(
                                 () ->
                                         new IllegalArgumentException(
                                                 "it needs "
-                                                        + KEY_FILE
+                                                        + LicenceKeys.KEY_FILE
                                                         + ": its keys are never stored in clear text")),
-                new ListenPorts(environment).reserve(PORT, ListenPorts.Protocol.TCP, all, port),
+                new ListenPorts(environment)
+                        .reserve(LicenceKeys.PORT.key(), ListenPorts.Protocol.TCP, all, port),
                 addresses,
                 active,
-                Duration.ofDays(settings.number(GRACE, USUAL_DAYS, MOST_DAYS)),
-                Duration.ofDays(settings.number(LAPSE, USUAL_DAYS, MOST_DAYS)),
-                Duration.ofMinutes(settings.number(EVERY, USUAL_MINUTES, MOST_MINUTES)),
+                Duration.ofDays(settings.number(LicenceKeys.GRACE)),
+                Duration.ofDays(settings.number(LicenceKeys.LAPSE)),
+                Duration.ofMinutes(settings.number(LicenceKeys.SYNCHRONISE)),
                 settings.stateFile());
     }
 
     private static String hostId(PartFile settings) throws IOException {
-        Path file = settings.path(HOST_FILE).orElse(Path.of("/etc/machine-id"));
+        Path file = settings.path(LicenceKeys.HOST_FILE).orElse(Path.of("/etc/machine-id"));
         String machine =
                 Files.isReadable(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         if (machine.isBlank()) {
@@ -122,12 +97,12 @@ public record LicenceSettings(
                     file
                             + " does not tell this host from others: run systemd-machine-id-setup,"
                             + " or name another file as "
-                            + HOST_FILE);
+                            + LicenceKeys.HOST_FILE);
         }
         return PairLicences.hostId(machine);
     }
 
-    private static List<String> addresses(PartFile settings, String key, String usual) {
+    private static List<String> addresses(PartFile settings, Setting key, String usual) {
         return Stream.of(settings.text(key).orElse(usual).split("[,\\s]+"))
                 .filter(one -> !one.isEmpty())
                 .map(

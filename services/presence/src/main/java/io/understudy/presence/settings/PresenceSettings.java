@@ -4,16 +4,15 @@ import static io.understudy.part.settings.ListenPorts.Protocol.TCP;
 
 import io.understudy.part.settings.ListenPorts;
 import io.understudy.part.settings.PartFile;
+import io.understudy.part.settings.Setting;
 import io.understudy.part.store.PartDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -52,29 +51,10 @@ public record PresenceSettings(
 
     static final String DOMAIN_NAME = "[a-z0-9]([a-z0-9.-]*[a-z0-9])?";
 
-    private static final String PREFIX = "presence.ejabberd-prefix";
-    private static final String DOMAIN = "presence.domain";
-    private static final String CERTIFICATE = "presence.certificate-file";
-    private static final String KEY = "presence.key-file";
-    private static final String ADDRESS = "presence.address";
-    private static final String HOME_ADDRESSES = "presence.home-addresses";
-    private static final String PORT = "presence.port";
-    private static final String LINK_PORT = "presence.link-port";
-    private static final String PACE = "presence.logins-per-second";
-    private static final String TABLES = "presence.tables-file";
-    private static final String UPGRADE = "presence.upgrade-command";
     private static final String IP = "\\d{1,3}(\\.\\d{1,3}){3}|[\\p{XDigit}:.]*:[\\p{XDigit}:.]*";
-    private static final int USUAL_PORT = 5222;
 
     /** The default link port wherever the node leaves it free: existing firewalls expect it. */
     private static final int PREFERRED_LINK_PORT = 22_001;
-
-    /** The default link port beside a node with the default {@code cluster.port}. */
-    private static final int FALLBACK_LINK_PORT = 22_004;
-
-    private static final int USUAL_PACE = 1000;
-    private static final int MOST_PORT = 65_535;
-    private static final int MOST_PACE = 100_000;
 
     /**
      * Reads a file of properties.
@@ -84,67 +64,58 @@ public record PresenceSettings(
      */
     public static PresenceSettings read(Path path, Map<String, String> environment, String hostName)
             throws IOException {
-        Set<String> keys = new HashSet<>(UserDirectory.KEYS);
-        keys.addAll(
-                List.of(
-                        DOMAIN,
-                        CERTIFICATE,
-                        KEY,
-                        ADDRESS,
-                        HOME_ADDRESSES,
-                        PORT,
-                        LINK_PORT,
-                        PACE,
-                        PREFIX,
-                        TABLES,
-                        UPGRADE));
-        keys.addAll(ChatFeatures.KEYS);
-        PartFile file = PartFile.read(path, environment, keys);
+        PartFile file = PartFile.read(path, environment, PresenceKeys.ALL);
         Path state =
                 needed(file.stateFile(), "a node that starts it as a service with 'runs: both'");
         String domain =
                 matching(
-                        DOMAIN,
-                        needed(file.text(DOMAIN), DOMAIN).toLowerCase(Locale.ROOT),
+                        PresenceKeys.DOMAIN,
+                        needed(file.text(PresenceKeys.DOMAIN), PresenceKeys.DOMAIN.key())
+                                .toLowerCase(Locale.ROOT),
                         DOMAIN_NAME,
                         "a name like chat.example.org");
         String address =
                 matching(
-                        ADDRESS,
-                        file.text(ADDRESS).orElse("0.0.0.0"),
+                        PresenceKeys.ADDRESS,
+                        file.value(PresenceKeys.ADDRESS),
                         IP,
                         "an address like 0.0.0.0 or ::");
         ListenPorts ports = new ListenPorts(environment);
-        int defaultLinkPort =
-                ports.isFree(PREFERRED_LINK_PORT) ? PREFERRED_LINK_PORT : FALLBACK_LINK_PORT;
+        int linkPort =
+                file.text(PresenceKeys.LINK_PORT).isEmpty() && ports.isFree(PREFERRED_LINK_PORT)
+                        ? PREFERRED_LINK_PORT
+                        : file.number(PresenceKeys.LINK_PORT);
         // The link listens on the node's address, as the database does.
         List<String> nodeAddress =
                 Stream.ofNullable(environment.get("UNDERSTUDY_DATABASE_1_HOST")).toList();
-        Path prefix = file.path(PREFIX).orElse(Path.of("/usr"));
+        Path prefix = file.path(PresenceKeys.PREFIX).orElse(Path.of("/usr"));
         return new PresenceSettings(
                 file.node(hostName),
                 environment.getOrDefault("UNDERSTUDY_INSTANCE", ""),
                 domain,
-                needed(file.path(CERTIFICATE), CERTIFICATE + ": clients log in by TLS only"),
-                needed(file.path(KEY), KEY + ": the two servers know one another by it"),
+                needed(
+                        file.path(PresenceKeys.CERTIFICATE),
+                        PresenceKeys.CERTIFICATE + ": clients log in by TLS only"),
+                needed(
+                        file.path(PresenceKeys.KEY_FILE),
+                        PresenceKeys.KEY_FILE + ": the two servers know one another by it"),
                 address,
                 homeAddresses(file),
                 ports.reserve(
-                        PORT, TCP, List.of(address), file.number(PORT, USUAL_PORT, MOST_PORT)),
-                ports.reserve(
-                        LINK_PORT,
+                        PresenceKeys.PORT.key(),
                         TCP,
-                        nodeAddress,
-                        file.number(LINK_PORT, defaultLinkPort, MOST_PORT)),
-                file.number(PACE, USUAL_PACE, MOST_PACE),
+                        List.of(address),
+                        file.number(PresenceKeys.PORT)),
+                ports.reserve(PresenceKeys.LINK_PORT.key(), TCP, nodeAddress, linkPort),
+                file.number(PresenceKeys.LOGIN_RATE),
                 UserDirectory.of(file),
                 reserved(ChatFeatures.read(file, domain), ports, address),
                 prefix,
-                file.path(TABLES).orElse(prefix.resolve("share/ejabberd/sql/pg.sql")),
-                file.text(UPGRADE).filter(command -> !command.isEmpty()),
+                file.path(PresenceKeys.TABLES).orElse(prefix.resolve("share/ejabberd/sql/pg.sql")),
+                file.text(PresenceKeys.UPGRADE_COMMAND).filter(command -> !command.isEmpty()),
                 needed(file.toldDatabase("understudy-presence"), "a database in its instance"),
                 state,
-                file.path("data.directory").orElse(state.getParent().resolveSibling("presence")));
+                file.dataDirectory().orElse(state.getParent().resolveSibling("presence")));
     }
 
     /** Returns where to listen: the IPv4 wildcard is widened if a virtual address is IPv6. */
@@ -156,21 +127,24 @@ public record PresenceSettings(
     private static ChatFeatures reserved(ChatFeatures features, ListenPorts ports, String address) {
         features.webPort()
                 .ifPresent(
-                        port -> ports.reserve(ChatFeatures.WEB_PORT, TCP, List.of(address), port));
+                        port ->
+                                ports.reserve(
+                                        PresenceKeys.WEB_PORT.key(), TCP, List.of(address), port));
         if (!features.pushServices().isEmpty()) {
-            ports.reserve(ChatFeatures.SERVER_PORT, TCP, List.of(address), features.serverPort());
+            ports.reserve(
+                    PresenceKeys.S2S_PORT.key(), TCP, List.of(address), features.serverPort());
         }
         return features;
     }
 
     private static Map<String, String> homeAddresses(PartFile file) {
         Map<String, String> addresses = new HashMap<>();
-        Stream.of(file.text(HOME_ADDRESSES).orElse("").split("[,\\s]+"))
+        Stream.of(file.value(PresenceKeys.HOME_ADDRESSES).split("[,\\s]+"))
                 .filter(one -> !one.isEmpty())
                 .map(
                         one ->
                                 matching(
-                                                HOME_ADDRESSES,
+                                                PresenceKeys.HOME_ADDRESSES,
                                                 one,
                                                 "[\\w-]+=(" + IP + ")",
                                                 "pairs like chat-a=10.77.0.101")
@@ -183,7 +157,7 @@ public record PresenceSettings(
         return value.orElseThrow(() -> new IllegalArgumentException("it needs " + what));
     }
 
-    private static String matching(String key, String value, String pattern, String form) {
+    private static String matching(Setting key, String value, String pattern, String form) {
         if (!value.matches(pattern)) {
             throw new IllegalArgumentException(key + " takes " + form + ", not '" + value + "'");
         }

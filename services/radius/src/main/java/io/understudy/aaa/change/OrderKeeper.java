@@ -6,6 +6,7 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.os.threads.Threads;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
@@ -224,7 +225,7 @@ public final class OrderKeeper implements Closeable {
                             .formatted(
                                     device.get().name(),
                                     String.join(", ", missing),
-                                    SessionAttributes.KEY));
+                                    RadiusKeys.SESSION_ATTRIBUTES));
         }
         return chosen.map(names -> send(order, device.get(), names))
                 .orElseGet(() -> sendDefault(order, device.get()));

@@ -1,6 +1,7 @@
 package io.understudy.aaa.change;
 
 import io.understudy.aaa.packet.AddressRange;
+import io.understudy.aaa.settings.RadiusKeys;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,8 +14,6 @@ import java.util.stream.Stream;
 
 /** The attributes by which Disconnect and CoA requests name a session, for each client. */
 public final class SessionAttributes {
-
-    public static final String KEY = "radius.session-attributes";
 
     static final String ADDRESS = "Framed-IP-Address";
 
@@ -78,7 +77,8 @@ public final class SessionAttributes {
             if (OF_DEVICE.containsAll(names)) {
                 throw invalid(entry, "names no single session: add Acct-Session-Id or User-Name");
             }
-            AddressRange.list(KEY, sides[0]).forEach(range -> entries.add(new Entry(range, names)));
+            AddressRange.list(RadiusKeys.SESSION_ATTRIBUTES.key(), sides[0])
+                    .forEach(range -> entries.add(new Entry(range, names)));
         }
         return new SessionAttributes(List.copyOf(entries));
     }
@@ -92,7 +92,8 @@ public final class SessionAttributes {
     }
 
     private static IllegalArgumentException invalid(String text, String problem) {
-        return new IllegalArgumentException(KEY + ": '" + text.strip() + "' " + problem);
+        return new IllegalArgumentException(
+                RadiusKeys.SESSION_ATTRIBUTES + ": '" + text.strip() + "' " + problem);
     }
 
     /** Returns the attributes chosen for a client; the narrowest range counts. */

@@ -2,13 +2,14 @@ package io.understudy.aaa.directory;
 
 import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.LDAPException;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.ldap.LdapServer;
 import io.understudy.part.settings.PartFile;
+import io.understudy.part.settings.Setting;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The directory as the server's settings have it.
@@ -30,18 +31,6 @@ public record DirectoryPlace(
         List<MappedGroup> groups,
         List<String> ntlmAuth) {
 
-    /** The keys of the settings. */
-    public static final Set<String> KEYS =
-            Set.of(
-                    "directory.servers",
-                    "directory.authority-file",
-                    "directory.reader",
-                    "directory.password-file",
-                    "directory.base",
-                    "directory.name-attributes",
-                    "directory.ntlm-auth",
-                    "directory.groups");
-
     /**
      * An account of the directory that may read.
      *
@@ -58,31 +47,31 @@ public record DirectoryPlace(
      * @throws IllegalArgumentException if something in them is wrong; the message says what
      */
     public static Optional<DirectoryPlace> read(PartFile settings) {
-        if (KEYS.stream().allMatch(key -> settings.text(key).isEmpty())) {
+        if (!settings.hasAny("directory.")) {
             return Optional.empty();
         }
-        Optional<String> reader = settings.text("directory.reader");
-        Optional<Path> password = settings.path("directory.password-file");
+        Optional<String> reader = settings.text(RadiusKeys.LDAP_READER);
+        Optional<Path> password = settings.path(RadiusKeys.LDAP_PASSWORD);
         if (reader.isPresent() != password.isPresent()) {
             throw new IllegalArgumentException(
                     "directory.reader and directory.password-file belong together");
         }
         return Optional.of(
                 new DirectoryPlace(
-                        words(needed(settings, "directory.servers"), ",").stream()
+                        words(needed(settings, RadiusKeys.LDAP_SERVERS), ",").stream()
                                 .map(DirectoryPlace::server)
                                 .toList(),
-                        settings.path("directory.authority-file"),
+                        settings.path(RadiusKeys.LDAP_CA),
                         reader.map(name -> new ReadingAccount(name, password.orElseThrow())),
-                        name("directory.base", needed(settings, "directory.base")),
-                        words(settings.text("directory.name-attributes").orElse(""), ","),
-                        words(needed(settings, "directory.groups"), ";").stream()
+                        name(RadiusKeys.LDAP_BASE, needed(settings, RadiusKeys.LDAP_BASE)),
+                        words(settings.text(RadiusKeys.LDAP_NAMES).orElse(""), ","),
+                        words(needed(settings, RadiusKeys.LDAP_GROUPS), ";").stream()
                                 .map(DirectoryPlace::group)
                                 .toList(),
-                        words(settings.text("directory.ntlm-auth").orElse(""), "\\s+")));
+                        words(settings.value(RadiusKeys.NTLM_AUTH), "\\s+")));
     }
 
-    private static String needed(PartFile settings, String key) {
+    private static String needed(PartFile settings, Setting key) {
         return settings.text(key)
                 .filter(text -> !text.matches("[\\s,;]*"))
                 .orElseThrow(() -> new IllegalArgumentException("a directory needs " + key));
@@ -108,10 +97,10 @@ public record DirectoryPlace(
                             + text
                             + "' like CN=Staff,DC=example,DC=com -> staff, with ; before the next");
         }
-        return new MappedGroup(name("directory.groups", sides.get(0)), sides.get(1));
+        return new MappedGroup(name(RadiusKeys.LDAP_GROUPS, sides.get(0)), sides.get(1));
     }
 
-    private static DN name(String key, String text) {
+    private static DN name(Setting key, String text) {
         try {
             return new DN(text);
         } catch (LDAPException e) {

@@ -1,5 +1,6 @@
 package io.understudy.aaa.packet;
 
+import io.understudy.aaa.settings.RadiusKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,9 +16,6 @@ import java.util.regex.Pattern;
  * something is not found without them, so that most servers restart without that delay.
  */
 public final class Dictionary {
-
-    /** The setting that names the site's dictionaries. */
-    public static final String DIRECTORY_KEY = "radius.dictionary-directory";
 
     private static final System.Logger LOG = System.getLogger(Dictionary.class.getName());
     private static final DictionaryTable BUILT_IN = BuiltInDictionary.read();
@@ -53,7 +51,7 @@ public final class Dictionary {
             table = readHost(warnings);
             List<String> errors = new DictionaryReader(table).readDirectory(directory.get());
             if (!errors.isEmpty()) {
-                throw new IllegalArgumentException(DIRECTORY_KEY + ": " + errors.get(0));
+                throw new IllegalArgumentException(RadiusKeys.DICTIONARIES + ": " + errors.get(0));
             }
         }
         current = table;
@@ -133,7 +131,7 @@ public final class Dictionary {
                     "'"
                             + parts[0]
                             + "' is not known here: correct the name, or add its dictionary to "
-                            + DIRECTORY_KEY);
+                            + RadiusKeys.DICTIONARIES);
         }
         if (parts.length == 2 && !TAG.matcher(parts[1]).matches()) {
             throw new IllegalArgumentException(parts[0] + " takes a tag from 0 to 31");

@@ -3,6 +3,7 @@ package io.understudy.aaa.policy;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.PolicyTables.AttributeRow;
 import io.understudy.aaa.policy.PolicyTables.MemberRow;
+import io.understudy.aaa.settings.RadiusKeys;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class Policy {
     private static final String FOREIGN_REALM =
-            "the realm of this name is not in " + PolicyOptions.REALMS;
+            "the realm of this name is not in " + RadiusKeys.REALMS;
 
     private final Devices devices;
     private final UserTable users;
@@ -135,7 +136,8 @@ public final class Policy {
     public Ruling ruleOn(String name, Packet request, Instant now) {
         if (isPastLimit(name)) {
             return Ruling.refused(
-                    "the user is not loaded, as the server is at its limit: see " + UserLimit.KEY,
+                    "the user is not loaded, as the server is at its limit: see "
+                            + RadiusKeys.MAX_USERS,
                     "");
         }
         Optional<UserRows> rows = find(name);

@@ -1,5 +1,6 @@
 package io.understudy.aaa.policy;
 
+import io.understudy.aaa.settings.RadiusKeys;
 import java.util.Optional;
 
 /**
@@ -9,9 +10,6 @@ import java.util.Optional;
  * @param ignoreCase whether a user name may be typed in any letter case
  */
 public record PolicyOptions(Realms realms, Optional<String> defaultProfile, boolean ignoreCase) {
-    public static final String REALMS = "radius.realms";
-    public static final String DEFAULT_PROFILE = "radius.default-profile";
-    public static final String IGNORE_CASE = "radius.ignore-case";
 
     /** Every realm is local, and there is no default profile. */
     public static final PolicyOptions DEFAULTS =
@@ -22,12 +20,12 @@ public record PolicyOptions(Realms realms, Optional<String> defaultProfile, bool
         this(realms, defaultProfile, false);
     }
 
-    /** Parses the value of {@link #IGNORE_CASE}. */
+    /** Parses the value of {@code radius.ignore-case}. */
     public static boolean ignoresCase(Optional<String> setting) {
-        String value = setting.orElse("no");
+        String value = setting.orElse(RadiusKeys.IGNORE_CASE.defaultValue());
         if (!value.matches("(?i)yes|true|no|false")) {
             throw new IllegalArgumentException(
-                    IGNORE_CASE + " is '" + value + "': write yes or no");
+                    RadiusKeys.IGNORE_CASE + " is '" + value + "': write yes or no");
         }
         return value.matches("(?i)yes|true");
     }

@@ -1,5 +1,6 @@
 package io.understudy.aaa.policy;
 
+import io.understudy.aaa.settings.RadiusKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ public record Realms(Set<String> names) {
         for (String name : list.isBlank() ? new String[0] : list.split(",", -1)) {
             if (!name.strip().matches("[\\p{L}\\p{N}._-]+")) {
                 throw new IllegalArgumentException(
-                        PolicyOptions.REALMS
+                        RadiusKeys.REALMS
                                 + ": '"
                                 + name.strip()
                                 + "' is not a realm; write a list like campus.example, CAMPUS");

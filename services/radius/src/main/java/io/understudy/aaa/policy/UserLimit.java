@@ -1,5 +1,7 @@
 package io.understudy.aaa.policy;
 
+import io.understudy.aaa.settings.RadiusKeys;
+
 /**
  * How many users a server holds in memory.
  *
@@ -8,10 +10,7 @@ package io.understudy.aaa.policy;
  */
 public record UserLimit(int users, long bytes) {
 
-    /** The key in the settings. */
-    public static final String KEY = "radius.max-users";
-
-    public static final int DEFAULT_USERS = 1_500_000;
+    public static final int DEFAULT_USERS = Integer.parseInt(RadiusKeys.MAX_USERS.defaultValue());
 
     static final UserLimit NONE = new UserLimit(Integer.MAX_VALUE, Long.MAX_VALUE / 2);
 

@@ -5,6 +5,7 @@ import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.HopKey;
 import io.understudy.aaa.packet.Packet;
+import io.understudy.aaa.settings.RadiusKeys;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,6 @@ import java.util.Set;
  * @param configured whether the setting is present, even as {@code none}
  */
 public record FederationClients(boolean configured, List<AddressRange> addresses) {
-
-    public static final String KEY = "radius.federation-clients";
 
     private static final Set<Integer> SHARED =
             Set.of(
@@ -40,7 +39,7 @@ public record FederationClients(boolean configured, List<AddressRange> addresses
         return new FederationClients(
                 setting.isPresent(),
                 setting.filter(text -> !text.equalsIgnoreCase("none"))
-                        .map(text -> AddressRange.list(KEY, text))
+                        .map(text -> AddressRange.list(RadiusKeys.FEDERATION_CLIENTS.key(), text))
                         .orElse(List.of()));
     }
 

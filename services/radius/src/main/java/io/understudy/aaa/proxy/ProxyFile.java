@@ -7,6 +7,7 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.proxy.ProxySettings.Route;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecSettings;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.encoding.EncodingDetector;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,8 +26,6 @@ import java.util.TreeSet;
 
 /** Reads and validates the YAML file with realms and home servers; see docs/radius-proxy.md. */
 public final class ProxyFile {
-
-    public static final String KEY = "radius.proxy-file";
 
     private static final int MAX_DOMAIN = 252;
 
@@ -115,7 +114,7 @@ public final class ProxyFile {
                         route.filter().isEmpty()
                                 ? ", and all attributes of visitors' requests"
                                 : "",
-                        FederationClients.KEY);
+                        RadiusKeys.FEDERATION_CLIENTS);
     }
 
     private Server server(Section section) {

@@ -1,6 +1,7 @@
 package io.understudy.aaa.radsec;
 
 import io.understudy.aaa.certificate.CertificateFiles;
+import io.understudy.aaa.settings.RadiusKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class RadSecCertificates {
 
     private SSLContext load() throws IOException {
         List<X509Certificate> chain =
-                certificates(RadSecSettings.CERTIFICATE, settings.certificate());
+                certificates(RadiusKeys.RADSEC_CERTIFICATE.key(), settings.certificate());
         try {
             char[] password = new char[0];
             KeyStore own = emptyStore();
@@ -66,7 +67,7 @@ final class RadSecCertificates {
 
             KeyStore trusted = emptyStore();
             for (X509Certificate ca :
-                    certificates(RadSecSettings.AUTHORITIES, settings.authorities())) {
+                    certificates(RadiusKeys.RADSEC_CA.key(), settings.authorities())) {
                 trusted.setCertificateEntry("ca" + trusted.size(), ca);
             }
             TrustManagerFactory trust =
@@ -78,7 +79,7 @@ final class RadSecCertificates {
             return loaded;
         } catch (GeneralSecurityException e) {
             throw unusable(
-                    RadSecSettings.CERTIFICATE,
+                    RadiusKeys.RADSEC_CERTIFICATE.key(),
                     settings.certificate(),
                     "a certificate followed by its chain",
                     e);
@@ -96,7 +97,7 @@ final class RadSecCertificates {
             return CertificateFiles.key(Files.readAllBytes(settings.key()), certificate);
         } catch (IOException | GeneralSecurityException e) {
             throw unusable(
-                    RadSecSettings.KEY,
+                    RadiusKeys.RADSEC_KEY.key(),
                     settings.key(),
                     "the certificate's key as PEM, without a password",
                     e);

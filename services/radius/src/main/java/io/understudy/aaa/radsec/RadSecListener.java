@@ -2,6 +2,7 @@ package io.understudy.aaa.radsec;
 
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.Device;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -70,7 +71,7 @@ public final class RadSecListener implements Closeable {
                     "TCP port "
                             + port
                             + " cannot be opened: stop the program that uses it, or change "
-                            + RadSecSettings.PORT);
+                            + RadiusKeys.RADSEC_PORT);
         }
     }
 

@@ -2,6 +2,7 @@ package io.understudy.aaa.radsec;
 
 import io.understudy.aaa.certificate.RepeatedWarnings;
 import io.understudy.aaa.certificate.RevocationLists;
+import io.understudy.aaa.settings.RadiusKeys;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertPathValidator;
@@ -48,7 +49,10 @@ final class RadSecRevocation {
         this.clock = clock;
         this.lists =
                 new RevocationLists(
-                        "RadSec", RadSecSettings.CRLS, settings.authorities(), settings.crls());
+                        "RadSec",
+                        RadiusKeys.RADSEC_CRLS.key(),
+                        settings.authorities(),
+                        settings.crls());
         reload();
     }
 
@@ -86,7 +90,7 @@ final class RadSecRevocation {
                             "%s cannot be checked: %s has no current CRL of %s"
                                     .formatted(
                                             describe(path.get(i)),
-                                            RadSecSettings.CRLS,
+                                            RadiusKeys.RADSEC_CRLS.key(),
                                             path.get(i).getIssuerX500Principal()));
                 }
             }
@@ -95,7 +99,7 @@ final class RadSecRevocation {
             return Optional.of(
                     describe(chain.get(0))
                             + " has expired, or is from no CA in "
-                            + RadSecSettings.AUTHORITIES);
+                            + RadiusKeys.RADSEC_CA);
         }
     }
 

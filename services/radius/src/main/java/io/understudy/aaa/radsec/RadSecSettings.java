@@ -1,11 +1,12 @@
 package io.understudy.aaa.radsec;
 
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.part.settings.PartFile;
+import io.understudy.part.settings.Setting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -28,15 +29,6 @@ public record RadSecSettings(
     /** The shared secret that RFC 6614 prescribes. */
     public static final String SECRET = "radsec";
 
-    public static final String PORT = "radsec.port";
-    static final String CERTIFICATE = "radsec.certificate-file";
-    static final String KEY = "radsec.certificate-key-file";
-    static final String AUTHORITIES = "radsec.authority-file";
-    static final String CRLS = "radsec.crl-files";
-    static final String CLIENT_NAMES = "radsec.client-names";
-    public static final Set<String> KEYS =
-            Set.of(PORT, CERTIFICATE, KEY, AUTHORITIES, CRLS, CLIENT_NAMES);
-
     /**
      * Reads the settings; empty if the file has none of them.
      *
@@ -44,30 +36,25 @@ public record RadSecSettings(
      * @throws IllegalArgumentException if they are incomplete
      */
     public static Optional<RadSecSettings> read(PartFile file, UnaryOperator<Integer> reserve) {
-        if (KEYS.stream().allMatch(key -> file.text(key).isEmpty())) {
+        if (!file.hasAny("radsec.")) {
             return Optional.empty();
         }
         return Optional.of(
                 new RadSecSettings(
-                        file.text(PORT).map(text -> reserve.apply(file.number(PORT, 0, 65_535))),
-                        required(file, CERTIFICATE),
-                        required(file, KEY),
-                        required(file, AUTHORITIES),
-                        Stream.of(file.text(CRLS).orElse("").split(","))
-                                .map(String::strip)
-                                .filter(name -> !name.isEmpty())
-                                .map(file::beside)
-                                .toList(),
+                        file.optionalNumber(RadiusKeys.RADSEC_PORT).map(reserve),
+                        required(file, RadiusKeys.RADSEC_CERTIFICATE),
+                        required(file, RadiusKeys.RADSEC_KEY),
+                        required(file, RadiusKeys.RADSEC_CA),
+                        file.paths(RadiusKeys.RADSEC_CRLS),
                         Stream.of(
-                                        file.text(CLIENT_NAMES)
-                                                .orElse("")
+                                        file.value(RadiusKeys.RADSEC_CLIENTS)
                                                 .toLowerCase(Locale.ROOT)
                                                 .split("[,\\s]+"))
                                 .filter(name -> !name.isEmpty())
                                 .toList()));
     }
 
-    private static Path required(PartFile file, String key) {
+    private static Path required(PartFile file, Setting key) {
         return file.path(key)
                 .orElseThrow(() -> new IllegalArgumentException("RadSec needs " + key));
     }

@@ -1,5 +1,6 @@
 package io.understudy.aaa.radsec;
 
+import io.understudy.aaa.settings.RadiusKeys;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.cert.CertificateParsingException;
@@ -85,7 +86,7 @@ public final class RadSecTls {
                     "its certificate is for "
                             + names
                             + ", which is not in "
-                            + RadSecSettings.CLIENT_NAMES);
+                            + RadiusKeys.RADSEC_CLIENTS);
         }
         return open(socket, tls);
     }

@@ -6,19 +6,20 @@ import static io.understudy.part.settings.ListenPorts.Protocol.UDP;
 import io.understudy.aaa.change.SessionAttributes;
 import io.understudy.aaa.directory.DirectoryPlace;
 import io.understudy.aaa.packet.AddressRange;
-import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.policy.PolicyOptions;
 import io.understudy.aaa.policy.Realms;
 import io.understudy.aaa.proxy.FederationClients;
 import io.understudy.aaa.proxy.ProxyFile;
 import io.understudy.aaa.proxy.ProxySettings;
 import io.understudy.aaa.radsec.RadSecSettings;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.aaa.store.CapacitySettings;
 import io.understudy.aaa.store.SecretEncryption;
 import io.understudy.aaa.tunnel.EapOptions;
 import io.understudy.aaa.tunnel.TunnelSettings;
 import io.understudy.part.settings.ListenPorts;
 import io.understudy.part.settings.PartFile;
+import io.understudy.part.settings.Setting;
 import io.understudy.part.store.PartDatabase;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The server's settings, as its configuration file has them.
@@ -76,33 +76,6 @@ public record RadiusSettings(
         Optional<DirectoryPlace> directory) {
 
     private static final String PROGRAM = "understudy-radius";
-    private static final String AUTH_PORT = "radius.auth-port";
-    private static final String ACCT_PORT = "radius.acct-port";
-    private static final String POOL_LEASE = "radius.pool-lease-seconds";
-    private static final String TACACS_PORT = "tacacs.port";
-    private static final String CRL_FILES = "radius.user-crl-files";
-    private static final Set<String> KEYS =
-            Set.of(
-                    "radius.addresses",
-                    "radius.active-addresses",
-                    AUTH_PORT,
-                    ACCT_PORT,
-                    "radius.limit-per-device",
-                    "radius.policy-file",
-                    Dictionary.DIRECTORY_KEY,
-                    PolicyOptions.REALMS,
-                    PolicyOptions.DEFAULT_PROFILE,
-                    PolicyOptions.IGNORE_CASE,
-                    POOL_LEASE,
-                    "radius.key-file",
-                    "radius.certificate-file",
-                    "radius.certificate-key-file",
-                    "radius.user-authority-file",
-                    CRL_FILES,
-                    FederationClients.KEY,
-                    SessionAttributes.KEY,
-                    SecretEncryption.KEY,
-                    TACACS_PORT);
 
     /**
      * Reads a file of properties, as {@link PartFile} says.
@@ -113,14 +86,8 @@ public record RadiusSettings(
      */
     public static RadiusSettings read(Path file, Map<String, String> environment, String hostName)
             throws IOException {
-        Set<String> keys = new HashSet<>(KEYS);
-        keys.addAll(CapacitySettings.KEYS);
-        keys.addAll(DirectoryPlace.KEYS);
-        keys.addAll(EapOptions.KEYS);
-        keys.addAll(RadSecSettings.KEYS);
-        keys.add(ProxyFile.KEY);
-        PartFile settings = PartFile.read(file, environment, keys);
-        Optional<Path> policyFile = settings.path("radius.policy-file");
+        PartFile settings = PartFile.read(file, environment, RadiusKeys.ALL);
+        Optional<Path> policyFile = settings.path(RadiusKeys.POLICY_FILE);
         Optional<PartDatabase> database = settings.database("radius", PROGRAM);
         if (policyFile.isEmpty()) {
             database = database.or(() -> settings.toldDatabase(PROGRAM));
@@ -129,43 +96,57 @@ public record RadiusSettings(
             throw new IllegalArgumentException(
                     "it needs either database.addresses or radius.policy-file");
         }
-        Set<InetAddress> addresses = addresses(settings, "radius.addresses");
+        Set<InetAddress> addresses = addresses(settings, RadiusKeys.ADDRESSES);
         List<String> listening = addresses.stream().map(InetAddress::getHostAddress).toList();
         ListenPorts ports = new ListenPorts(environment);
         Optional<RadSecSettings> radSec =
                 RadSecSettings.read(
-                        settings, port -> ports.reserve(RadSecSettings.PORT, TCP, listening, port));
-        Realms realms = Realms.parse(settings.text(PolicyOptions.REALMS).orElse(""));
+                        settings,
+                        port -> ports.reserve(RadiusKeys.RADSEC_PORT.key(), TCP, listening, port));
+        Realms realms = Realms.parse(settings.value(RadiusKeys.REALMS));
         FederationClients federation =
-                FederationClients.parse(settings.text(FederationClients.KEY));
+                FederationClients.parse(settings.text(RadiusKeys.FEDERATION_CLIENTS));
         return new RadiusSettings(
                 settings.node(hostName),
                 addresses,
-                addresses(settings, "radius.active-addresses"),
-                ports.reserve(AUTH_PORT, UDP, listening, settings.number(AUTH_PORT, 1812, 65_535)),
-                ports.reserve(ACCT_PORT, UDP, listening, settings.number(ACCT_PORT, 1813, 65_535)),
-                settings.number("radius.limit-per-device", 5_000, 1_000_000),
-                settings.path("data.directory").orElseGet(() -> settings.beside("radius")),
+                addresses(settings, RadiusKeys.ACTIVE_ADDRESSES),
+                ports.reserve(
+                        RadiusKeys.AUTH_PORT.key(),
+                        UDP,
+                        listening,
+                        settings.number(RadiusKeys.AUTH_PORT)),
+                ports.reserve(
+                        RadiusKeys.ACCT_PORT.key(),
+                        UDP,
+                        listening,
+                        settings.number(RadiusKeys.ACCT_PORT)),
+                settings.number(RadiusKeys.LIMIT_PER_DEVICE),
+                settings.dataDirectory().orElseGet(() -> settings.beside("radius")),
                 policyFile,
-                settings.path(Dictionary.DIRECTORY_KEY),
+                settings.path(RadiusKeys.DICTIONARIES),
                 new PolicyOptions(
                         realms,
-                        settings.text(PolicyOptions.DEFAULT_PROFILE),
-                        PolicyOptions.ignoresCase(settings.text(PolicyOptions.IGNORE_CASE))),
-                Duration.ofSeconds(settings.number(POOL_LEASE, 86_400, 31_536_000)),
+                        settings.text(RadiusKeys.DEFAULT_PROFILE),
+                        PolicyOptions.ignoresCase(settings.text(RadiusKeys.IGNORE_CASE))),
+                Duration.ofSeconds(settings.number(RadiusKeys.POOL_LEASE)),
                 database,
-                settings.path("radius.key-file"),
+                settings.path(RadiusKeys.KEY_FILE),
                 SecretEncryption.read(
-                        settings.text(SecretEncryption.KEY),
-                        settings.text("radius.key-file").isPresent()),
+                        settings.text(RadiusKeys.ENCRYPT_SECRETS),
+                        settings.text(RadiusKeys.KEY_FILE).isPresent()),
                 CapacitySettings.read(settings),
                 settings.stateFile(),
-                settings.text(TACACS_PORT)
-                        .map(text -> settings.number(TACACS_PORT, 0, 65_535))
-                        .map(port -> ports.reserve(TACACS_PORT, TCP, listening, port)),
+                settings.optionalNumber(RadiusKeys.TACACS_PORT)
+                        .map(
+                                port ->
+                                        ports.reserve(
+                                                RadiusKeys.TACACS_PORT.key(),
+                                                TCP,
+                                                listening,
+                                                port)),
                 tunnels(settings),
                 radSec,
-                settings.path(ProxyFile.KEY)
+                settings.path(RadiusKeys.PROXY_FILE)
                         .map(
                                 path ->
                                         ProxyFile.read(
@@ -174,34 +155,30 @@ public record RadiusSettings(
                                                 radSec.isPresent(),
                                                 federation.configured())),
                 federation,
-                SessionAttributes.parse(settings.text(SessionAttributes.KEY).orElse("")),
+                SessionAttributes.parse(settings.value(RadiusKeys.SESSION_ATTRIBUTES)),
                 DirectoryPlace.read(settings));
     }
 
     private static Optional<TunnelSettings> tunnels(PartFile settings) {
-        Optional<Path> certificate = settings.path("radius.certificate-file");
-        Optional<Path> key = settings.path("radius.certificate-key-file");
+        Optional<Path> certificate = settings.path(RadiusKeys.CERTIFICATE);
+        Optional<Path> key = settings.path(RadiusKeys.CERTIFICATE_KEY);
         if (certificate.isPresent() != key.isPresent()) {
             throw new IllegalArgumentException(
                     "radius.certificate-file and radius.certificate-key-file belong together");
         }
-        Optional<Path> users = settings.path("radius.user-authority-file");
-        List<Path> crls =
-                Stream.of(settings.text(CRL_FILES).orElse("").split(","))
-                        .map(String::strip)
-                        .filter(name -> !name.isEmpty())
-                        .map(settings::beside)
-                        .toList();
+        Optional<Path> users = settings.path(RadiusKeys.USER_CA);
+        List<Path> crls = settings.paths(RadiusKeys.USER_CRLS);
         if (!crls.isEmpty() && users.isEmpty()) {
-            throw new IllegalArgumentException(CRL_FILES + " needs radius.user-authority-file");
+            throw new IllegalArgumentException(
+                    RadiusKeys.USER_CRLS + " needs radius.user-authority-file");
         }
         EapOptions options = EapOptions.read(settings);
         return certificate.map(
                 file -> new TunnelSettings(file, key.orElseThrow(), users, crls, options));
     }
 
-    private static Set<InetAddress> addresses(PartFile settings, String key) throws IOException {
-        String text = settings.text(key).orElse("");
+    private static Set<InetAddress> addresses(PartFile settings, Setting key) throws IOException {
+        String text = settings.value(key);
         Set<InetAddress> addresses = new HashSet<>();
         for (String word : text.isBlank() ? new String[0] : text.split("\\s*,\\s*")) {
             byte[] address = AddressRange.address(word);

@@ -1,15 +1,18 @@
 package io.understudy.aaa.store;
 
+import io.understudy.aaa.settings.RadiusKeys;
+import io.understudy.part.settings.Setting;
+
 /** The tables that grow with every session, login and command. */
 public enum HistoryTable {
-    ACCOUNTING("radacct", "radius.accounting-retention-days"),
-    LOGINS("radpostauth", "radius.login-retention-days"),
-    COMMANDS("understudy_command", "tacacs.command-retention-days");
+    ACCOUNTING("radacct", RadiusKeys.ACCOUNTING_DAYS),
+    LOGINS("radpostauth", RadiusKeys.LOGIN_DAYS),
+    COMMANDS("understudy_command", RadiusKeys.COMMAND_DAYS);
 
     private final String table;
-    private final String key;
+    private final Setting key;
 
-    HistoryTable(String table, String key) {
+    HistoryTable(String table, Setting key) {
         this.table = table;
         this.key = key;
     }
@@ -19,7 +22,7 @@ public enum HistoryTable {
     }
 
     /** Returns the setting for the number of days that its rows are kept. */
-    public String key() {
+    public Setting key() {
         return key;
     }
 }

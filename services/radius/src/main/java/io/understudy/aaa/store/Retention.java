@@ -194,7 +194,7 @@ public final class Retention {
                                         "heard.health-table-large",
                                         table.table(),
                                         settings.warningMegabytes(),
-                                        table.key()))
+                                        table.key().key()))
                 .orElse(Health.HEALTHY);
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.aaa.store;
 
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
 import io.understudy.part.store.SealedSecrets;
@@ -21,9 +22,6 @@ public enum SecretEncryption {
     /** None: encrypted device secrets and passwords are decrypted. */
     NONE;
 
-    /** The key in the settings. */
-    public static final String KEY = "radius.encrypt-secrets";
-
     private static final System.Logger LOG = System.getLogger(SecretEncryption.class.getName());
     private static final int BATCH = 50_000;
     private static final String SEALED = " LIKE '" + SealedSecrets.MARK + "%'";
@@ -38,13 +36,13 @@ public enum SecretEncryption {
      * @throws IllegalArgumentException if it is no known value, or there is no key to apply it with
      */
     public static SecretEncryption read(Optional<String> text, boolean hasKey) {
-        String word = text.orElse("own");
-        if (!List.of("own", "all", "none").contains(word)) {
-            throw new IllegalArgumentException(KEY + " takes own, all or none");
-        }
+        String word = RadiusKeys.ENCRYPT_SECRETS.choose(text);
         if (!word.equals("own") && !hasKey) {
             throw new IllegalArgumentException(
-                    KEY + "=" + word + " needs radius.key-file: set that, or remove this line");
+                    RadiusKeys.ENCRYPT_SECRETS
+                            + "="
+                            + word
+                            + " needs radius.key-file: set that, or remove this line");
         }
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
@@ -114,7 +112,7 @@ public enum SecretEncryption {
                 rows.size(),
                 table,
                 column,
-                KEY,
+                RadiusKeys.ENCRYPT_SECRETS,
                 name().toLowerCase(Locale.ROOT));
     }
 }

@@ -12,6 +12,7 @@ import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.policy.PolicyTables.DeviceRow;
 import io.understudy.aaa.session.Postgres;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.aaa.store.RadiusTables;
 import io.understudy.part.store.WritableCopy;
 import java.io.IOException;
@@ -284,7 +285,10 @@ class SessionOrdersTest {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> SessionAttributes.parse(setting))
                         .getMessage();
-        assertTrue(message.startsWith(SessionAttributes.KEY) && message.contains(problem), message);
+        assertTrue(
+                message.startsWith(RadiusKeys.SESSION_ATTRIBUTES.key())
+                        && message.contains(problem),
+                message);
     }
 
     private static OrderKeeper keeper(

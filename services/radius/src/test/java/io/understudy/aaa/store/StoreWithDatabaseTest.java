@@ -12,6 +12,7 @@ import io.understudy.aaa.policy.PolicyTables.MemberRow;
 import io.understudy.aaa.policy.UserLimit;
 import io.understudy.aaa.policy.UserTable;
 import io.understudy.aaa.session.Postgres;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.part.health.Health;
 import io.understudy.part.settings.PartFile;
 import io.understudy.part.store.PartDatabase;
@@ -235,8 +236,7 @@ class StoreWithDatabaseTest {
 
     private CapacitySettings settings(String... lines) throws IOException {
         Path file = Files.write(directory.resolve("radius.properties"), List.of(lines));
-        return CapacitySettings.read(
-                PartFile.read(file, Map.of(), Set.copyOf(CapacitySettings.KEYS)));
+        return CapacitySettings.read(PartFile.read(file, Map.of(), RadiusKeys.ALL));
     }
 
     private Health runRetention(String... lines) throws IOException {

@@ -18,21 +18,26 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Recovers the unpacked databases of an archive, and tells the user what they lack. */
 final class DatabaseRecovery implements AutoCloseable {
     private static final Duration SYNC_LIMIT = Duration.ofHours(12);
 
     private final Console console;
-    private final OfflinePostgres postgres;
+    private final Supplier<OfflinePostgres> factory;
+
+    /** Created on first use: an archive without databases needs no distribution. */
+    private OfflinePostgres created;
 
     DatabaseRecovery(Console console, Optional<Path> programs, Path cache) {
         this.console = console;
-        postgres =
-                new OfflinePostgres(
-                        programs,
-                        cache,
-                        Distribution.find(console).home().resolve("lib").resolve("node"));
+        factory =
+                () ->
+                        new OfflinePostgres(
+                                programs,
+                                cache,
+                                Distribution.find(console).home().resolve("lib").resolve("node"));
     }
 
     static void requireSameMajor(BackupManifest manifest) throws BackupException {
@@ -51,7 +56,7 @@ final class DatabaseRecovery implements AutoCloseable {
             BackupManifest.Database database, Path top, Path directory, Optional<String> password)
             throws IOException {
         try {
-            List<String> unlogged = postgres.recover(database.name(), top, directory, password);
+            List<String> unlogged = postgres().recover(database.name(), top, directory, password);
             if (!unlogged.isEmpty()) {
                 console.say("archive.unlogged", database, UncopiedTables.list(unlogged));
             }
@@ -66,7 +71,7 @@ final class DatabaseRecovery implements AutoCloseable {
     Child start(BackupManifest.Database database, Path directory, int port, Path log)
             throws IOException, InterruptedException {
         try {
-            return postgres.start(database.name(), directory, port, log);
+            return postgres().start(database.name(), directory, port, log);
         } catch (DatabaseException e) {
             throw unusable(database, e);
         }
@@ -75,7 +80,7 @@ final class DatabaseRecovery implements AutoCloseable {
     private static BackupException unusable(
             BackupManifest.Database database, DatabaseException why) {
         return new BackupException(
-                Phrase.of("backup.database-unusable", database, why.getMessage()),
+                Phrase.of("backup.database-unusable", database, why),
                 Phrase.of("backup.fix-and-repeat"));
     }
 
@@ -89,6 +94,15 @@ final class DatabaseRecovery implements AutoCloseable {
 
     @Override
     public void close() {
-        postgres.close();
+        if (created != null) {
+            created.close();
+        }
+    }
+
+    private OfflinePostgres postgres() {
+        if (created == null) {
+            created = factory.get();
+        }
+        return created;
     }
 }

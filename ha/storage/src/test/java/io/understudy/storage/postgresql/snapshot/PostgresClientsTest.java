@@ -36,7 +36,7 @@ class PostgresClientsTest {
         assertEquals(seventeen, clients.program("pg_dump", 16));
         EngineException none =
                 assertThrows(EngineException.class, () -> clients.program("pg_dump", 19));
-        assertEquals("Install the package postgresql-client-19.", none.next());
+        assertEquals("Install the package postgresql-client-19.", none.next().toString());
     }
 
     /** It sets transaction_timeout, and the server refuses that. */
@@ -52,7 +52,7 @@ class PostgresClientsTest {
         clients.program("pg_restore", 17);
         EngineException refused =
                 assertThrows(EngineException.class, () -> clients.program("pg_restore", 15));
-        assertEquals("Install the package postgresql-client-15.", refused.next());
+        assertEquals("Install the package postgresql-client-15.", refused.next().toString());
     }
 
     private Path program(String place, String version) throws IOException {
