@@ -24,6 +24,13 @@
   <dependencies>
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-backup</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-batch</artifactId>
     </dependency>
     <dependency>

@@ -82,6 +82,9 @@ components:
     NoticesView:
       properties:
         settings: { description: "The alert settings; their keys are in docs/notices.md" }
+    Phrase:
+      properties:
+        values: { description: "The arguments of the message: each a text, or a Phrase" }
     Wanted:
       properties:
         settings: { description: "The alert settings; their keys are in docs/notices.md" }

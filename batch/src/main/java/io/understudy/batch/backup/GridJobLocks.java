@@ -1,6 +1,5 @@
 package io.understudy.batch.backup;
 
-import com.unboundid.ldap.sdk.Entry;
 import io.understudy.backup.run.JobLocks;
 import io.understudy.backup.run.RunPart;
 import io.understudy.ejb.grid.ClusterJobs;

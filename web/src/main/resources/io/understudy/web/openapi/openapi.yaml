@@ -6118,6 +6118,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "passed"
     AvailabilityDailyUptime:
@@ -6419,6 +6421,10 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+        peerProblemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "term"
       - "paired"
@@ -6590,6 +6596,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "sinceMillis"
     ClusterBackupBackupArchive:
@@ -6815,6 +6823,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "standbyAttached"
     ClusterGroup:
@@ -7195,6 +7205,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
     ClusterService:
       type: "object"
       properties:
@@ -7245,6 +7257,10 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+        lastEndingMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "critical"
       - "restarts"
@@ -7350,6 +7366,8 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/ProtectionView"
+        redundancyProblemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "redundant"
     ClusterWaiting:
@@ -7672,6 +7690,10 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/CopyRunPassed"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+        nextMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "bytes"
     CopyRunPassed:
@@ -7755,6 +7777,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "passed"
       - "millis"
@@ -8295,6 +8319,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "current"
       - "maxLagSeconds"
@@ -8436,6 +8462,12 @@ components:
           type:
           - "string"
           - "null"
+        messages:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            $ref: "#/components/schemas/Phrase"
       required:
       - "number"
     ExpiringLicence:
@@ -8510,6 +8542,12 @@ components:
           type:
           - "string"
           - "null"
+        messages:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            $ref: "#/components/schemas/Phrase"
     ExplanationStoryLine:
       type: "object"
       properties:
@@ -10167,6 +10205,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
     NoticesReached:
       type: "object"
       properties:
@@ -10192,6 +10232,8 @@ components:
         lost:
           type: "integer"
           format: "int64"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "failures"
       - "lost"
@@ -10211,6 +10253,8 @@ components:
           type:
           - "string"
           - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "arrived"
       - "millis"
@@ -10648,6 +10692,19 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/Grant"
+    Phrase:
+      type: "object"
+      properties:
+        key:
+          type:
+          - "string"
+          - "null"
+        values:
+          type:
+          - "array"
+          - "null"
+          items: {}
+          description: "The arguments of the message: each a text, or a Phrase"
     PreflightCheck:
       type: "object"
       properties:
@@ -10685,6 +10742,12 @@ components:
           - "null"
           additionalProperties:
             type: "string"
+        mendMessages:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            $ref: "#/components/schemas/Phrase"
     PreflightView:
       type: "object"
       properties:
@@ -12020,6 +12083,8 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/SplitReportSplitTable"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
     SplitReportSplitOutcome:
       type: "string"
       enum:
@@ -12632,3 +12697,5 @@ components:
           type:
           - "string"
           - "null"
+        waitingForMessage:
+          $ref: "#/components/schemas/Phrase"

@@ -35,7 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
 /** A node with real peer connections and documents, whose jobs run on the caller's thread. */
-final class BackupTestNode implements AutoCloseable {
+public final class BackupTestNode implements AutoCloseable {
 
     final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -43,8 +43,8 @@ final class BackupTestNode implements AutoCloseable {
     final List<Boolean> verifications = new CopyOnWriteArrayList<>();
 
     final Path data;
-    final Peering peering;
-    final ClusterBackupService backups;
+    public final Peering peering;
+    public final ClusterBackupService backups;
 
     /** Whether jobs are left unstarted, as if they took long. */
     volatile boolean paused;
@@ -54,7 +54,7 @@ final class BackupTestNode implements AutoCloseable {
     private final Secret secret;
 
     /** What all nodes of a test agree on. */
-    static final class Shared {
+    public static final class Shared {
         final int port = LoopbackNode.freePort();
         volatile String secret = Secret.fresh();
         volatile Instant now = Instant.parse("2026-03-01T01:00:00Z");
@@ -63,7 +63,18 @@ final class BackupTestNode implements AutoCloseable {
         volatile boolean peerHeard = true;
     }
 
-    BackupTestNode(NodeName name, Path directory, Shared shared) throws IOException {
+    /** Creates the backups of a node from its node file and secret file. */
+    public interface Opener {
+        ClusterBackupService open(NodeAccess node, Path nodeFile, Path secretFile);
+    }
+
+    public BackupTestNode(NodeName name, Path directory, Shared shared) throws IOException {
+        this(name, directory, shared, null);
+    }
+
+    /** Creates a node whose jobs run elsewhere, unless {@code opener} is null. */
+    public BackupTestNode(NodeName name, Path directory, Shared shared, Opener opener)
+            throws IOException {
         this.shared = shared;
         data = Files.createDirectories(directory.resolve(name.value()));
         Path secretFile = Files.writeString(directory.resolve("secret"), shared.secret);
@@ -84,18 +95,21 @@ final class BackupTestNode implements AutoCloseable {
                                 NodeAccess.class.getClassLoader(),
                                 new Class<?>[] {NodeAccess.class},
                                 (proxy, method, arguments) -> answer(method.getName(), arguments));
+        Path nodeFile = directory.resolve("node.properties");
         backups =
-                new ClusterBackupService(
-                        access,
-                        directory.resolve("node.properties"),
-                        secretFile,
-                        new TestJobs() {
-                            @Override
-                            public void launch(Job job, JobKey key, boolean resumed) {
-                                run(job, key);
-                            }
-                        }.on(Runnable::run),
-                        passphrase -> ArchiveKey.create(passphrase, 10));
+                opener != null
+                        ? opener.open(access, nodeFile, secretFile)
+                        : new ClusterBackupService(
+                                access,
+                                nodeFile,
+                                secretFile,
+                                new TestJobs() {
+                                    @Override
+                                    public void launch(Job job, JobKey key, boolean resumed) {
+                                        run(job, key);
+                                    }
+                                }.on(Runnable::run),
+                                passphrase -> ArchiveKey.create(passphrase, 10));
         peering.start();
     }
 
@@ -111,6 +125,7 @@ final class BackupTestNode implements AutoCloseable {
             case "client" -> peering.client();
             case "others" -> Map.of(other(), shared.peerHeard);
             case "isRemoved" -> false;
+            case "whenConfigured" -> null;
             case "active" -> shared.active;
             case "epoch" -> 3L;
             case "keeper" -> Optional.of(new Keeper()).filter(any -> isActive());

@@ -1,6 +1,5 @@
 package io.understudy.backup.testing;
 
-import com.unboundid.ldap.sdk.Entry;
 import io.understudy.backup.run.Job;
 import io.understudy.backup.run.JobKey;
 import io.understudy.backup.run.JobLauncher;

@@ -12,7 +12,6 @@ import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Replica;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
-import jakarta.ws.rs.core.Context;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

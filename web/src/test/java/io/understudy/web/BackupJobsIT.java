@@ -1,0 +1,283 @@
+package io.understudy.web;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.understudy.backup.BackupService;
+import io.understudy.backup.api.ClusterBackups;
+import io.understudy.backup.api.CopyRequest;
+import io.understudy.backup.api.CopyRequest.Kind;
+import io.understudy.backup.cluster.BackupTestNode;
+import io.understudy.backup.testing.LoopbackNode;
+import io.understudy.backup.testing.TestJobs;
+import io.understudy.batch.backup.BackupManager;
+import io.understudy.cluster.document.YamlDocument;
+import io.understudy.core.config.groupfile.ValidationContext;
+import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
+import io.understudy.core.testing.Configured;
+import io.understudy.core.view.ClusterBackupView.BackupRun;
+import io.understudy.core.view.ClusterBackupView.BackupRunState;
+import io.understudy.core.view.CopyRunView;
+import io.understudy.os.files.DurableFile;
+import jakarta.batch.operations.JobOperator;
+import jakarta.batch.runtime.BatchRuntime;
+import jakarta.batch.runtime.BatchStatus;
+import jakarta.batch.runtime.JobExecution;
+import jakarta.batch.runtime.StepExecution;
+import jakarta.inject.Inject;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.ArquillianExtension;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.importer.ZipImporter;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Each backup job in Payara's batch runtime, with a step that fails the first time. */
+@ExtendWith(ArquillianExtension.class)
+class BackupJobsIT {
+
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final InstanceName NMS = InstanceName.of("nms");
+    private static final String PASSPHRASE = "a passphrase of the test";
+
+    private static final String GROUP =
+            """
+            group: campus
+            nodes: [%s]
+            instances:
+              - name: nms
+                databases:
+                  - { name: flows, engine: h2, protection: cold, directory: h2 }
+                copies: { schedule: "off" }
+            """;
+
+    @Inject private BackupManager manager;
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private Path directory;
+
+    @Deployment
+    static WebArchive war() {
+        return ShrinkWrap.create(ZipImporter.class, "understudy.war")
+                .importFrom(new File("target/understudy.war"))
+                .as(WebArchive.class)
+                .addClasses(
+                        FailingSteps.class,
+                        BackupTestNode.class,
+                        LoopbackNode.class,
+                        TestJobs.class,
+                        Configured.class)
+                .addPackages(true, "org.awaitility", "org.hamcrest");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        while (!opened.isEmpty()) {
+            opened.pop().close();
+        }
+    }
+
+    @Test
+    void transferRestoreDrillAndRollbackGoOnAfterAFailedStep() throws Exception {
+        int port = LoopbackNode.freePort();
+        BackupService alpha = start(LoopbackNode.ALPHA, port, "alpha, beta");
+        BackupService beta = start(LoopbackNode.BETA, port, "alpha, beta");
+        execute("alpha", "CREATE TABLE flow (id INT); INSERT INTO flow VALUES (1)");
+        run(alpha, Kind.BACKUP);
+        execute("alpha", "INSERT INTO flow VALUES (2)");
+
+        FailingSteps.NEXT.addAll(List.of("transfer/send", "restore/swap"));
+        run(alpha, Kind.BACKUP);
+        assertExecutions("transfer", "send FAILED", "send");
+        assertExecutions("restore", "load, check, swap FAILED", "swap");
+        assertEquals(2, rows("beta"));
+
+        FailingSteps.NEXT.add("verify/drill");
+        run(beta, Kind.DRILL);
+        assertExecutions("verify", "drill FAILED", "drill");
+
+        FailingSteps.NEXT.add("rollback/rollback");
+        run(beta, Kind.BACK);
+        assertEquals(List.of(), List.copyOf(FailingSteps.NEXT));
+        assertExecutions("rollback", "rollback");
+        assertEquals(1, rows("beta"));
+    }
+
+    @Test
+    void aRestartedBackupDoesNotDumpAgain() throws Exception {
+        BackupService alpha = start(LoopbackNode.ALPHA, LoopbackNode.freePort(), "alpha");
+        execute("alpha", "CREATE TABLE flow (id INT)");
+        FailingSteps.NEXT.add("backup/drill");
+        run(alpha, Kind.BACKUP);
+        assertExecutions(
+                "backup", "start-transfer, dump, drill FAILED", "start-transfer, drill, tidy");
+        assertEquals(1, alpha.cold().sets(NMS).size());
+    }
+
+    @Test
+    void aFailedClusterBackupLeavesNothingAndCanBeStartedAgain() throws Exception {
+        BackupTestNode.Shared shared = new BackupTestNode.Shared();
+        BackupTestNode.Opener inBatch =
+                (node, nodeFile, secret) -> keep(manager.open(node, nodeFile, secret)).cluster();
+        BackupTestNode alpha =
+                keep(new BackupTestNode(LoopbackNode.ALPHA, directory(), shared, inBatch));
+        BackupTestNode beta = keep(new BackupTestNode(LoopbackNode.BETA, directory(), shared));
+        BackupTestNode witness =
+                keep(new BackupTestNode(NodeName.of("witness"), directory(), shared));
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                Stream.of(alpha, beta, witness)
+                                        .allMatch(node -> node.peering.hasVoted()));
+        ClusterBackups backups = alpha.backups;
+
+        FailingSteps.NEXT.add("cluster-backup/check");
+        end(backups, backups.create(PASSPHRASE, false, "ann"), BackupRunState.FAILED);
+        assertExecutions("cluster-backup", "write, check FAILED");
+        assertEquals(List.of(), backups.archives().archives());
+        String archive =
+                end(backups, backups.create(PASSPHRASE, false, "ann"), BackupRunState.DONE)
+                        .archive();
+        assertExecutions("cluster-backup", "write, check, prune");
+
+        FailingSteps.NEXT.add("cluster-backup-verify/verify");
+        end(backups, backups.verify(archive, PASSPHRASE, "ann"), BackupRunState.FAILED);
+        assertExecutions("cluster-backup-verify", "verify FAILED");
+        end(backups, backups.verify(archive, PASSPHRASE, "ann"), BackupRunState.DONE);
+    }
+
+    private static BackupRun end(ClusterBackups backups, BackupRun run, BackupRunState expected)
+            throws Exception {
+        BackupRun ended =
+                backups.completion(run.id())
+                        .toCompletableFuture()
+                        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertEquals(expected, ended.state(), ended.toString());
+        return ended;
+    }
+
+    private BackupService start(NodeName name, int port, String nodes) throws Exception {
+        Path data = Files.createDirectories(directory().resolve(name.value()));
+        Files.createDirectories(data.resolve("h2"));
+        LoopbackNode node = keep(new LoopbackNode(name, port, data));
+        node.groups =
+                YamlDocument.groups(GROUP.formatted(nodes), ValidationContext.unknown()).orThrow();
+        node.active = Optional.of(LoopbackNode.ALPHA);
+        BackupService service =
+                keep(manager.open(node, data.resolve("node.properties"), data.resolve("secret")));
+        service.cold().sets(NMS);
+        return service;
+    }
+
+    private static void run(BackupService node, Kind kind) throws Exception {
+        String id =
+                node.cold()
+                        .begin(
+                                new CopyRequest(
+                                        kind, NMS, List.of(), Optional.empty(), false, "ann"))
+                        .id();
+        CopyRunView run =
+                await().atMost(LIMIT)
+                        .pollInSameThread()
+                        .until(() -> node.cold().run(NMS, id), view -> view.ended() != null);
+        assertEquals("DONE", run.state(), run.toString());
+    }
+
+    /** Compares the steps of each execution of the job's newest instance. */
+    private static void assertExecutions(String job, String... expected) {
+        JobOperator batch = BatchRuntime.getJobOperator();
+        await().atMost(Duration.ofSeconds(10))
+                .pollInSameThread()
+                .untilAsserted(
+                        () ->
+                                assertEquals(
+                                        List.of(expected),
+                                        batch
+                                                .getJobExecutions(
+                                                        batch.getJobInstances(job, 0, 1).get(0))
+                                                .stream()
+                                                .map(JobExecution::getExecutionId)
+                                                .sorted()
+                                                .map(
+                                                        id ->
+                                                                batch.getStepExecutions(id).stream()
+                                                                        .sorted(
+                                                                                Comparator
+                                                                                        .comparing(
+                                                                                                StepExecution
+                                                                                                        ::getStepExecutionId))
+                                                                        .map(
+                                                                                step ->
+                                                                                        step
+                                                                                                        .getStepName()
+                                                                                                + (step
+                                                                                                                        .getBatchStatus()
+                                                                                                                == BatchStatus
+                                                                                                                        .COMPLETED
+                                                                                                        ? ""
+                                                                                                        : " "
+                                                                                                                + step
+                                                                                                                        .getBatchStatus()))
+                                                                        .collect(
+                                                                                Collectors.joining(
+                                                                                        ", ")))
+                                                .toList(),
+                                        job));
+    }
+
+    private void execute(String node, String sql) throws SQLException {
+        try (Connection connection = connect(node);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private int rows(String node) throws SQLException {
+        try (Connection connection = connect(node);
+                Statement statement = connection.createStatement();
+                ResultSet count = statement.executeQuery("SELECT count(*) FROM flow")) {
+            count.next();
+            return count.getInt(1);
+        }
+    }
+
+    private Connection connect(String node) throws SQLException {
+        return new org.h2.Driver()
+                .connect(
+                        "jdbc:h2:file:" + directory.resolve(node + "/h2/flows") + ";USER=sa",
+                        new Properties());
+    }
+
+    private Path directory() throws Exception {
+        if (directory == null) {
+            directory = Files.createTempDirectory("understudy-jobs");
+            opened.push(() -> DurableFile.removeTree(directory));
+        }
+        return directory;
+    }
+
+    private <T extends AutoCloseable> T keep(T resource) {
+        opened.push(resource);
+        return resource;
+    }
+}
