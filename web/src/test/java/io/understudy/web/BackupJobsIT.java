@@ -49,11 +49,13 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Each backup job in Payara's batch runtime, with a step that fails the first time. */
 @ExtendWith(ArquillianExtension.class)
+@Tag("full")
 class BackupJobsIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

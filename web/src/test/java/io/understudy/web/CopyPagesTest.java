@@ -11,6 +11,7 @@ import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
+import io.understudy.json.Json;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.copy.CopySamples;
@@ -60,7 +61,9 @@ class CopyPagesTest {
             """;
 
     private static final ObjectMapper JSON =
-            new ObjectMapper().configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
+            Json.builder()
+                    .build()
+                    .configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
 
     private static OpenConsole console;
     private static RestServer server;

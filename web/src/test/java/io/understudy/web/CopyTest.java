@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.backup.api.CopyRequest;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.json.Json;
 import io.understudy.node.face.ErrorCode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Cold copies through REST. */
 class CopyTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.builder().build();
     private static final String RUNS = "/instances/nms/copies/runs";
     private static RestServer server;
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
+import io.understudy.json.Json;
 import io.understudy.text.LegacyMessages;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.Pair;
@@ -77,7 +78,7 @@ class DashboardTest {
     void listsAreLimitedAndWrongParametersAreNamed() throws Exception {
         try (RestServer server = server()) {
             recordHistory(server.node, "damaged");
-            ObjectMapper json = new ObjectMapper();
+            ObjectMapper json = Json.builder().build();
             JsonNode report = json.readTree(server.get("/availability?limit=0").body());
             assertEquals(0, report.get("outages").size());
             assertEquals(1, report.get("outageCount").asInt());

@@ -12,6 +12,7 @@ import io.understudy.core.move.MoveKind;
 import io.understudy.core.move.MovePhase;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.MoveView;
+import io.understudy.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the addresses of explanations answer. */
 class ExplanationTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.builder().build();
 
     @TempDir static Path data;
     private static RestServer server;

@@ -9,6 +9,7 @@ import io.understudy.core.view.CopyRunView;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.NoticesView;
 import io.understudy.core.view.OperationView;
+import io.understudy.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +31,7 @@ public final class NodeApi {
     public static final String OPERATOR = "li.wei";
 
     private static final JsonMapper JSON =
-            JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+            Json.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
     private static final String HOLD = "/api/v1/instances/" + Layout.INSTANCE + "/hold";
 

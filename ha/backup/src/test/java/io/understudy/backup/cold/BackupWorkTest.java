@@ -2,6 +2,7 @@ package io.understudy.backup.cold;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.backup.api.CopyRequest;
@@ -14,7 +15,9 @@ import io.understudy.backup.set.SetException.Kind;
 import io.understudy.backup.set.SetId;
 import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.backup.testing.TestShare;
+import io.understudy.cluster.peer.PeerJson;
 import io.understudy.storage.snapshot.EngineException;
+import io.understudy.text.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -117,7 +121,12 @@ class BackupWorkTest {
                     };
             assertDoesNotThrow(backUp);
             share.unmount();
-            assertThrows(BackupRefusedException.class, backUp);
+            Failure failure = Failure.of(assertThrows(BackupRefusedException.class, backUp));
+            String chinese =
+                    PeerJson.read(PeerJson.write(failure), Failure.class).phrase().in(Locale.CHINA);
+            assertFalse(
+                    chinese.replace(data.toString(), "").matches("(?s).*[a-z]{2} [a-z]{2}.*"),
+                    chinese);
             assertEquals(0, data.resolve("copies/backup").toFile().list().length);
 
             Files.delete(new Destination(data, "copies/backup").recordFile());

@@ -1,9 +1,13 @@
 package io.understudy.storage.adoption;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.understudy.cluster.peer.PeerJson;
 import io.understudy.text.Phrase;
+import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class ServerSurveyTest {
@@ -52,5 +56,16 @@ class ServerSurveyTest {
                         "the server has version 15.9, and the one with the data has 15.8; update the older one",
                         "keep 11328 MiB free for a second copy and 1024 MiB for the replication log; 12288 MiB are free"),
                 standby.notices(SOURCE).stream().map(Phrase::toString).toList());
+    }
+
+    @Test
+    void aRefusalByTheOtherNodeReadsWhollyInChinese() throws IOException {
+        List<Phrase> problems =
+                survey("16.2", "glibc 2.28", List.of("plpgsql"), 0, 10 * GIB)
+                        .problemsAsStandbyOf(SOURCE);
+        for (Phrase received : PeerJson.read(PeerJson.write(problems), Phrase[].class)) {
+            String chinese = received.in(Locale.CHINA);
+            assertFalse(chinese.matches("(?s).*[a-z]{2} [a-z]{2}.*"), chinese);
+        }
     }
 }

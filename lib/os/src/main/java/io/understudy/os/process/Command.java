@@ -1,5 +1,6 @@
 package io.understudy.os.process;
 
+import io.understudy.os.threads.Threads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,7 @@ public final class Command {
     private static final long POLL_MILLIS = 50;
 
     private final ProcessBuilder builder;
-    private InputStream input = InputStream.nullInputStream();
+    private InputStream input;
     private Consumer<ProcessHandle> started = process -> {};
     private Consumer<ProcessHandle> killed = process -> {};
 
@@ -114,12 +115,21 @@ public final class Command {
         }
     }
 
-    private void feed(Process process) {
-        try (OutputStream stdin = process.getOutputStream()) {
-            input.transferTo(stdin);
-        } catch (IOException closedEarly) {
-            // The exit status tells whether the program needed the rest.
+    /** Writes on a thread of its own, as the program may not read, or may wait to be read first. */
+    private void feed(Process process) throws IOException {
+        if (input == null) {
+            process.getOutputStream().close();
+            return;
         }
+        Threads.start(
+                "understudy-program-input",
+                () -> {
+                    try (OutputStream stdin = process.getOutputStream()) {
+                        input.transferTo(stdin);
+                    } catch (IOException closedEarly) {
+                        // The exit status tells whether the program needed the rest.
+                    }
+                });
     }
 
     private static CommandResult collect(Process process, Duration limit)

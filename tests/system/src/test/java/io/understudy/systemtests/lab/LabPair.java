@@ -2,11 +2,11 @@ package io.understudy.systemtests.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.view.CastingView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.SplitsView;
 import io.understudy.core.view.SplitsView.SplitSummary;
+import io.understudy.json.Json;
 import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Command;
@@ -177,7 +177,7 @@ record LabPair(Lab lab, LabArbiter arbiter) {
         try {
             NodeApi.Answer answer = cluster().node(node).part("GET", "splits", null);
             assertEquals(200, answer.status(), answer.body());
-            return new ObjectMapper().readValue(answer.body(), SplitsView.class).splits();
+            return Json.builder().build().readValue(answer.body(), SplitsView.class).splits();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,11 +1,11 @@
 package io.understudy.cli.copy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.view.CopiesView;
 import io.understudy.core.view.CopyRunView;
 import io.understudy.core.view.CopySetView;
 import io.understudy.core.view.PreflightView;
+import io.understudy.json.Json;
 import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class Views {
 
     static String json(Object view) {
         try {
-            return new ObjectMapper().writeValueAsString(view);
+            return Json.builder().build().writeValueAsString(view);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e);
         }

@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.understudy.cli.text.CommandTexts;
 import io.understudy.core.view.ClusterView;
+import io.understudy.json.Json;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class AddressLinesTest {
 
     private static final ObjectMapper JSON =
-            JsonMapper.builder()
+            Json.builder()
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .build();

@@ -3,7 +3,6 @@ package io.understudy.cli.show;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.remote.FakeNode;
@@ -14,6 +13,7 @@ import io.understudy.core.move.MoveKind;
 import io.understudy.core.move.MovePhase;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.MoveView;
+import io.understudy.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,8 @@ class MovesCommandTest {
                                 MovePhase.DETECT, 810L,
                                 MovePhase.FENCE, 900L,
                                 MovePhase.START, 1_450L));
-        return new ObjectMapper()
+        return Json.builder()
+                .build()
                 .writeValueAsString(List.of(MoveView.of(move, "2026-11-20T08:00:00Z")));
     }
 
