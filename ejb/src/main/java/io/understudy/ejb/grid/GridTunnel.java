@@ -4,6 +4,7 @@ import io.understudy.cluster.peer.PeerChannel;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -117,7 +118,7 @@ final class GridTunnel implements AutoCloseable {
     }
 
     private void stopListening(NodeName peer, ServerSocket listener) {
-        TunnelConnection.closeQuietly(listener);
+        ResourceStack.closeQuietly(listener);
         listeners.remove(peer, listener);
     }
 

@@ -1,8 +1,8 @@
 package io.understudy.ejb.grid;
 
 import io.understudy.cluster.peer.PeerChannel;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -48,15 +48,7 @@ record TunnelConnection(Socket local, PeerChannel remote) implements AutoCloseab
 
     @Override
     public void close() {
-        closeQuietly(local);
+        ResourceStack.closeQuietly(local);
         remote.close();
-    }
-
-    static void closeQuietly(Closeable socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "Cannot close " + socket, e);
-        }
     }
 }

@@ -1,9 +1,9 @@
 package io.understudy.ejb.imports;
 
+import io.understudy.os.io.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A set of keys that takes 16 bytes for each, however long it is. It stores 63 bits of a key's
@@ -17,11 +17,7 @@ final class KeyDigests {
     /** Creates a set for at most {@code capacity} keys. */
     KeyDigests(int capacity) {
         slots = new long[2 * capacity + 1];
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        sha256 = Digests.sha256();
     }
 
     /** Returns whether the key is new. */

@@ -1,9 +1,9 @@
 package io.understudy.ejb.management;
 
+import io.understudy.os.io.Digests;
 import io.understudy.part.control.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -21,11 +21,7 @@ public final class Versions {
      */
     public static String of(Object... values) {
         MessageDigest digest;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
-        }
+        digest = Digests.sha256();
         for (Object value : values) {
             String text = value == null ? "-" : value.toString().length() + ":" + value;
             digest.update(text.getBytes(StandardCharsets.UTF_8));

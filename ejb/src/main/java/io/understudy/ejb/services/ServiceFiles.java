@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The files from which a service runs on one node: its properties file and what that names. */
 final class ServiceFiles {
@@ -158,9 +157,7 @@ final class ServiceFiles {
                     file.getValue().getBytes(StandardCharsets.UTF_8));
         }
         List<Path> present;
-        try (Stream<Path> all = Files.list(directory)) {
-            present = all.toList();
-        }
+        present = DurableFile.list(directory);
         for (Path file : present) {
             if (!files.containsKey(file.getFileName().toString())) {
                 Files.delete(file);

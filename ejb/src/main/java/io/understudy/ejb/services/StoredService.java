@@ -1,8 +1,8 @@
 package io.understudy.ejb.services;
 
 import io.understudy.cluster.peer.PeerJson;
+import io.understudy.os.io.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -69,14 +69,10 @@ record StoredService(
 
     /** Returns a digest of what the service's files are made from. */
     String revision() {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(PeerJson.write(settings));
-            digest.update(PeerJson.write(identity == null ? "" : identity.certificate()));
-            return HexFormat.of().formatHex(digest.digest(), 0, 8);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest digest = Digests.sha256();
+        digest.update(PeerJson.write(settings));
+        digest.update(PeerJson.write(identity == null ? "" : identity.certificate()));
+        return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 
     /** Leaves the secrets out. */

@@ -13,6 +13,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.node.configuration.Configurations;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

@@ -18,6 +18,7 @@ import io.understudy.node.service.ServiceChecks;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
 import io.understudy.node.status.AddressWatch;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.directory.FileReplication;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.understudy.node;
 
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.os.io.ResourceStack;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.function.LongSupplier;

@@ -1,6 +1,7 @@
 package io.understudy.node;
 
 import io.understudy.host.thread.CommonBeat;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;

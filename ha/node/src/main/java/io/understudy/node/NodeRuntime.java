@@ -9,6 +9,7 @@ import io.understudy.host.process.StopMarker;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.Node;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -2,6 +2,7 @@ package io.understudy.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -59,4 +59,11 @@ public record Failure(Phrase cause, Phrase next) implements Phrased {
     public Phrase phrase() {
         return cause;
     }
+
+    /** Returns the last of a message's arguments if that is an exception, or else null. */
+    public static Throwable causeAmong(Object... values) {
+        return values.length > 0 && values[values.length - 1] instanceof Throwable thrown
+                ? thrown
+                : null;
+    }
 }

@@ -28,4 +28,9 @@ public class PhrasedIOException extends IOException implements Failure.Carrier {
     public Failure failure() {
         return failure;
     }
+
+    /** As {@link Phrase#of}. An exception as the last argument is also the cause. */
+    public PhrasedIOException(String key, Object... values) {
+        this(Phrase.of(key, values), Failure.causeAmong(values));
+    }
 }

@@ -36,7 +36,7 @@ class PhraseTest {
     /** Parts name the texts of their refusals, and the console tells them. */
     private static final Pattern SAID =
             Pattern.compile(
-                    "(?:Phrase\\s*\\.of\\(|new ServiceException\\(\\s*(?:ServiceException\\.)?Kind\\.\\w+,"
+                    "(?:Phrase\\s*\\.of\\(|new (?:PhrasedIO|Database)Exception\\(|new ServiceException\\(\\s*(?:ServiceException\\.)?Kind\\.\\w+,"
                             + "|new SheetException\\()\\s*\"([^\"]+)\"");
 
     private static final Pattern QUOTED = Pattern.compile("\"([A-Za-z0-9.-]+)\"");
@@ -187,7 +187,9 @@ class PhraseTest {
     @Test
     void everyMessageIsGivenTheArgumentsOfItsText() throws IOException {
         Map<String, String> english = Phrase.texts(Locale.ENGLISH);
-        Pattern call = Pattern.compile("Phrase\\s*\\.of\\((?=\\s*\"([^\"]+)\"\\s*[,)])");
+        Pattern call =
+                Pattern.compile(
+                        "(?:Phrase\\s*\\.of|new (?:PhrasedIO|Database)Exception)\\((?=\\s*\"([^\"]+)\"\\s*[,)])");
         List<String> wrong = new ArrayList<>();
         for (Path source : sources()) {
             String text = Files.readString(source);

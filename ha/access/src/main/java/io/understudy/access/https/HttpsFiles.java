@@ -1,6 +1,7 @@
 package io.understudy.access.https;
 
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.pki.Pem;
 import io.understudy.pki.X509Certificates;
 import java.io.ByteArrayInputStream;
@@ -10,8 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
@@ -31,11 +30,6 @@ final class HttpsFiles {
     private static final System.Logger LOG = System.getLogger(HttpsFiles.class.getName());
     private static final String TYPE = "PKCS12";
     private static final String ALIAS = "https";
-
-    private static final FileAttribute<?> CLOSED =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-    private static final FileAttribute<?> OWNER =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private final Path directory;
 
@@ -67,7 +61,7 @@ final class HttpsFiles {
         DurableFile.removeTree(fresh);
         if (pem.isPresent()) {
             Files.createDirectories(directory);
-            Files.createDirectory(fresh, CLOSED);
+            Files.createDirectory(fresh, PrivateFiles.NEW_DIRECTORY);
             write(fresh.resolve("installed.pem"), pem.get());
         }
         if (Files.exists(own())) {
@@ -177,7 +171,7 @@ final class HttpsFiles {
 
     private void write(String name, byte[] content) throws IOException {
         if (!Files.isDirectory(directory)) {
-            Files.createDirectory(directory, CLOSED);
+            Files.createDirectory(directory, PrivateFiles.NEW_DIRECTORY);
         }
         write(directory.resolve(name), content);
     }
@@ -186,7 +180,7 @@ final class HttpsFiles {
         // Permissions are set before any content is written.
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
-        Files.createFile(fresh, OWNER);
+        Files.createFile(fresh, PrivateFiles.NEW_FILE);
         DurableFile.replace(file, content);
     }
 }

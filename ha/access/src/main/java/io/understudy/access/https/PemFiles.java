@@ -1,6 +1,7 @@
 package io.understudy.access.https;
 
 import io.understudy.core.config.parse.SavedText;
+import io.understudy.os.files.DurableFile;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.X509Certificates;
 import io.understudy.text.ShellWord;
@@ -11,7 +12,6 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The certificates and keys in PEM files of any name and encoding, ordered by file name. */
 record PemFiles(List<X509Certificate> certificates, List<Key> keys) {
@@ -34,13 +34,11 @@ record PemFiles(List<X509Certificate> certificates, List<Key> keys) {
         List<X509Certificate> certificates = new ArrayList<>();
         List<Key> keys = new ArrayList<>();
         List<Path> files;
-        try (Stream<Path> all = Files.list(directory)) {
-            files =
-                    all.filter(Files::isRegularFile)
-                            .filter(file -> !file.getFileName().toString().startsWith("."))
-                            .sorted()
-                            .toList();
-        }
+        files =
+                DurableFile.list(directory).stream()
+                        .filter(Files::isRegularFile)
+                        .filter(file -> !file.getFileName().toString().startsWith("."))
+                        .toList();
         for (Path file : files) {
             if (Files.size(file) > MAX_FILE_BYTES) {
                 throw new IOException(file + " is too large for a certificate: remove it");

@@ -1,5 +1,6 @@
 package io.understudy.alerts.delivery;
 
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,9 +15,6 @@ import javax.net.SocketFactory;
  * trickles bytes could block a thread indefinitely.
  */
 public final class DeadlineSocketFactory extends SocketFactory {
-
-    private static final System.Logger LOG =
-            System.getLogger(DeadlineSocketFactory.class.getName());
 
     private final ScheduledExecutorService timer;
     private final Duration limit;
@@ -33,16 +31,9 @@ public final class DeadlineSocketFactory extends SocketFactory {
     @Override
     public Socket createSocket() {
         Socket socket = new Socket();
-        timer.schedule(() -> close(socket), limit.toMillis(), TimeUnit.MILLISECONDS);
+        timer.schedule(
+                () -> ResourceStack.closeQuietly(socket), limit.toMillis(), TimeUnit.MILLISECONDS);
         return socket;
-    }
-
-    private static void close(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "closing what took too long", e);
-        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.understudy.alerts.delivery;
 import io.understudy.alerts.config.AlertSettings.AgentSettings;
 import io.understudy.alerts.config.SnmpCredentials;
 import io.understudy.alerts.config.SnmpCredentials.Version;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -165,10 +166,6 @@ final class SnmpAgent implements CommandResponder, AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            snmp.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the agent's port did not close in good order", e);
-        }
+        ResourceStack.closeQuietly(snmp);
     }
 }

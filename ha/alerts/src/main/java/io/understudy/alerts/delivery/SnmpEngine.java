@@ -5,10 +5,9 @@ import io.understudy.alerts.config.SnmpCredentials.Authentication;
 import io.understudy.alerts.config.SnmpCredentials.Privacy;
 import io.understudy.alerts.config.SnmpCredentials.Version;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
@@ -73,16 +72,11 @@ final class SnmpEngine {
 
     /** Returns a node's stable engine ID, which managers need to accept its traps. */
     static byte[] id(String cluster, NodeName node) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest((cluster + "/" + node).getBytes(StandardCharsets.UTF_8));
-            byte[] id = Arrays.copyOf(MAKER, MAKER.length + DIGEST_BYTES);
-            System.arraycopy(digest, 0, id, MAKER.length, DIGEST_BYTES);
-            return id;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] digest =
+                Digests.sha256().digest((cluster + "/" + node).getBytes(StandardCharsets.UTF_8));
+        byte[] id = Arrays.copyOf(MAKER, MAKER.length + DIGEST_BYTES);
+        System.arraycopy(digest, 0, id, MAKER.length, DIGEST_BYTES);
+        return id;
     }
 
     /** Returns the value of sysUpTime. */

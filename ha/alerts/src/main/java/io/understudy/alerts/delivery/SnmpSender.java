@@ -6,7 +6,6 @@ import io.understudy.alerts.config.SnmpCredentials.Version;
 import io.understudy.alerts.rule.Notification;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.core.view.EventView;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +52,7 @@ final class SnmpSender implements NotificationSender {
             long end = System.nanoTime() + LIMIT.toNanos();
             for (NotificationText notice : notices) {
                 if (System.nanoTime() - end > 0) {
-                    throw new PhrasedIOException(Phrase.of("heard.slow-informs"));
+                    throw new PhrasedIOException("heard.slow-informs");
                 }
                 PDU pdu = access.version() == Version.V2C ? new PDU() : new ScopedPDU();
                 pdu.setType(to.confirmed() ? PDU.INFORM : PDU.NOTIFICATION);
@@ -98,15 +97,14 @@ final class SnmpSender implements NotificationSender {
         if (response == null) {
             throw answer != null && answer.getError() != null
                     ? new IOException(answer.getError().getMessage(), answer.getError())
-                    : new PhrasedIOException(Phrase.of("heard.no-inform"));
+                    : new PhrasedIOException("heard.no-inform");
         }
         if (response.getType() == PDU.REPORT) {
             throw new PhrasedIOException(
-                    Phrase.of("heard.snmp-user", access.user(), response.getVariableBindings()));
+                    "heard.snmp-user", access.user(), response.getVariableBindings());
         }
         if (response.getErrorStatus() != PDU.noError) {
-            throw new PhrasedIOException(
-                    Phrase.of("heard.snmp-error", response.getErrorStatusText()));
+            throw new PhrasedIOException("heard.snmp-error", response.getErrorStatusText());
         }
     }
 

@@ -3,9 +3,9 @@ package io.understudy.alerts.delivery;
 import io.understudy.alerts.config.AlertDestination;
 import io.understudy.alerts.config.AlertDestination.Urgency;
 import io.understudy.alerts.rule.NotificationText;
+import io.understudy.os.io.Digests;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Builds and signs the HTTP requests for an alert, in the format of its destination. */
 final class WebhookRequests {
@@ -22,8 +21,6 @@ final class WebhookRequests {
 
     /** Leaves room for JSON escapes below the 20 KB that DingTalk, Feishu and Teams accept. */
     private static final int CHAT_MAX_BYTES = 8000;
-
-    private static final String HMAC = "HmacSHA256";
 
     private final String cluster;
     private final String node;
@@ -156,13 +153,8 @@ final class WebhookRequests {
     }
 
     private static String hmac(String key, String message) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), HMAC));
-            return Base64.getEncoder()
-                    .encodeToString(mac.doFinal(message.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        Mac mac = Digests.hmacSha256(key.getBytes(StandardCharsets.UTF_8));
+        return Base64.getEncoder()
+                .encodeToString(mac.doFinal(message.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Builds a node's data directory from an archive. Everything is unpacked and checked in a staging
@@ -314,8 +313,8 @@ public final class NodeRestore {
         if (!Files.exists(directory)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.list(directory)) {
-            return all.filter(path -> !HARMLESS.contains(path.getFileName().toString())).toList();
-        }
+        return DurableFile.list(directory).stream()
+                .filter(path -> !HARMLESS.contains(path.getFileName().toString()))
+                .toList();
     }
 }

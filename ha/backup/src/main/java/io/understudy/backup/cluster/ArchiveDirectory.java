@@ -7,6 +7,7 @@ import io.understudy.backup.catalog.Destination;
 import io.understudy.core.copy.Retention;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
 import java.io.BufferedOutputStream;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -154,8 +154,7 @@ final class ArchiveDirectory implements ArchiveLocation {
                 FileChannel.open(
                         partial(name),
                         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")))) {
+                        PrivateFiles.NEW_FILE)) {
             content.writeTo(new BufferedOutputStream(new Output(channel, store, progress)));
             channel.force(true);
         }

@@ -14,7 +14,6 @@ import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.service.Probe;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -237,7 +236,7 @@ final class HostFileCollector {
                 || size > MAX_FILE_BYTES
                 || bytes + size > MAX_TOTAL_BYTES
                 || files.size() >= MAX_FILES) {
-            throw new PhrasedIOException(Phrase.of("backup.not-a-small-file", file));
+            throw new PhrasedIOException("backup.not-a-small-file", file);
         }
         bytes += size;
         PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);

@@ -6,10 +6,9 @@ import io.understudy.backup.run.RunRepository;
 import io.understudy.backup.transfer.SetArrivals;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 
 /**
  * Everything that cold copies of a node are made of; made when the first instance with cold
@@ -26,10 +25,8 @@ public record ColdComponents(
         ColdSchedule schedule,
         Comparisons comparisons,
         PreflightSchedule preflightSchedule,
-        Deque<AutoCloseable> closed)
+        ResourceStack closed)
         implements AutoCloseable {
-
-    private static final System.Logger LOG = System.getLogger(ColdComponents.class.getName());
 
     /**
      * Begins to take sets in and finds out what a kill has left.
@@ -37,7 +34,7 @@ public record ColdComponents(
      * @throws IOException if a directory cannot be had; the message names it
      */
     static ColdComponents open(NodeAccess node, JobPlatform jobs) throws IOException {
-        Deque<AutoCloseable> closed = new ArrayDeque<>();
+        ResourceStack closed = new ResourceStack();
         try {
             Path directory = node.data().resolve("copies");
             DurableFile.makeDirectories(directory.resolve("runs"));
@@ -46,7 +43,7 @@ public record ColdComponents(
             LiveRecord record = new LiveRecord(directory.resolve("live"));
             RestoreWork restore = new RestoreWork(node, places, record);
             Sending sending = new Sending(node, places);
-            closed.push(sending);
+            closed.add(sending);
             CopyViews views = new CopyViews(node, places, restore, record);
             CopyMemory memory = new CopyMemory(node, views, runs);
             Outcomes outcomes = new Outcomes(node, places, views, record);
@@ -58,10 +55,10 @@ public record ColdComponents(
             LastCopyReceiver lastCopies = new LastCopyReceiver(node, scheduler, record);
             ColdSchedule schedule = new ColdSchedule(node, places, scheduler, views, lastCopies);
             Preflight preflight = new Preflight(node, places, node.node().peerPort());
-            closed.push(preflight);
+            closed.add(preflight);
             Comparisons comparisons = new Comparisons(preflight);
             arrivals.forgetCut();
-            closed.push(new SetArrivals(node.server(), arrivals));
+            closed.add(new SetArrivals(node.server(), arrivals));
             node.useForMoves(new LastCopySender(node, places, scheduler, views, record));
             node.useForSplits(new SplitDumps(node, places, restore));
             return new ColdComponents(
@@ -75,23 +72,13 @@ public record ColdComponents(
                     new PreflightSchedule(node.nanos()),
                     closed);
         } catch (IOException | RuntimeException e) {
-            close(closed);
+            closed.close();
             throw e;
         }
     }
 
     @Override
     public void close() {
-        close(closed);
-    }
-
-    private static void close(Deque<AutoCloseable> parts) {
-        while (!parts.isEmpty()) {
-            try {
-                parts.pop().close();
-            } catch (Exception e) {
-                LOG.log(System.Logger.Level.WARNING, "a part did not end in good order", e);
-            }
-        }
+        closed.close();
     }
 }

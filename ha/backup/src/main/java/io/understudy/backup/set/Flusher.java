@@ -1,7 +1,6 @@
 package io.understudy.backup.set;
 
 import io.understudy.os.threads.Threads;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,7 +84,7 @@ final class Flusher implements AutoCloseable {
             notifyAll();
         }
         if (!hasEnded(thread, END_LIMIT)) {
-            throw new PhrasedIOException(Phrase.of("backup.disk-stalled"));
+            throw new PhrasedIOException("backup.disk-stalled");
         }
     }
 

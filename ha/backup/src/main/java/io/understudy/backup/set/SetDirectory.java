@@ -5,6 +5,7 @@ import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.CopySetView;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.storage.snapshot.DatabaseFileName;
 import io.understudy.text.Phrase;
 import io.understudy.text.Phrased;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -67,9 +67,7 @@ record SetDirectory(Path path, InstanceName instance, String database, SetId id)
         while (!Files.isDirectory(existing)) {
             existing = existing.getParent();
         }
-        Files.createDirectories(
-                path,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(path, PrivateFiles.NEW_DIRECTORY);
         for (Path made = path; !made.equals(existing); made = made.getParent()) {
             DurableFile.syncDirectory(made.getParent());
         }

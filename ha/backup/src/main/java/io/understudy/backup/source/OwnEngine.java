@@ -8,6 +8,7 @@ import io.understudy.core.copy.HostFacts;
 import io.understudy.core.view.EventView;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.os.files.DurableFile;
 import io.understudy.storage.snapshot.Access;
 import io.understudy.storage.snapshot.Beside;
 import io.understudy.storage.snapshot.Dump;
@@ -97,9 +98,7 @@ public final class OwnEngine extends ShelvedEngine {
         if (!Files.isDirectory(directory)) {
             return 0;
         }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.mapToLong(f -> f.toFile().length()).sum();
-        }
+        return DurableFile.list(directory).stream().mapToLong(f -> f.toFile().length()).sum();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.understudy.backup.source;
 
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.text.Phrase;
@@ -21,8 +22,6 @@ import java.util.zip.ZipInputStream;
  * CopyPart} only, never by one in the dump, and together they are no larger than the dump.
  */
 final class OwnLoad implements LoadingDump {
-
-    private static final System.Logger LOG = System.getLogger(OwnLoad.class.getName());
 
     /** The dump as it came, in the directory of the copy until that is whole. */
     private static final String DUMP = "dump.zip";
@@ -63,13 +62,13 @@ final class OwnLoad implements LoadingDump {
                 for (CopyPart part : CopyPart.values()) {
                     ZipEntry entry = zip.getNextEntry();
                     if (entry == null || !entry.getName().equals(part.file())) {
-                        throw new PhrasedIOException(Phrase.of("backup.dump-lacks", part.file()));
+                        throw new PhrasedIOException("backup.dump-lacks", part.file());
                     }
                     long most = Math.min(left, part.most());
                     left -= unpack(zip, directory.resolve(part.file()), most);
                 }
                 if (zip.getNextEntry() != null) {
-                    throw new PhrasedIOException(Phrase.of("backup.dump-too-long"));
+                    throw new PhrasedIOException("backup.dump-too-long");
                 }
             }
             Files.delete(dump);
@@ -89,8 +88,7 @@ final class OwnLoad implements LoadingDump {
             while (count >= 0) {
                 size += count;
                 if (size > most) {
-                    throw new PhrasedIOException(
-                            Phrase.of("backup.dump-part-too-large", file.getFileName()));
+                    throw new PhrasedIOException("backup.dump-part-too-large", file.getFileName());
                 }
                 out.write(piece, 0, count);
                 count = in.read(piece);
@@ -102,10 +100,6 @@ final class OwnLoad implements LoadingDump {
 
     @Override
     public void close() {
-        try {
-            content.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a load that was given up", e);
-        }
+        ResourceStack.closeQuietly(content);
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.backup.source;
 
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
@@ -40,12 +41,7 @@ final class ReplicatedLoad implements LoadingDump {
 
     @Override
     public void finish() throws EngineException {
-        try {
-            content.close();
-        } catch (IOException e) {
-            System.getLogger(ReplicatedLoad.class.getName())
-                    .log(System.Logger.Level.DEBUG, "who reads has ended, and says why", e);
-        }
+        ResourceStack.closeQuietly(content);
         work.finish();
     }
 

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Named copies in one directory. Each lies in a directory with a number that never changes its
@@ -103,9 +102,7 @@ final class Shelf {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.list(directory)) {
-            return all.toList();
-        }
+        return DurableFile.list(directory);
     }
 
     private static long number(Path copy) {

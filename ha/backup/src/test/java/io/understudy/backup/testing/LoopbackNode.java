@@ -235,7 +235,8 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
 
     @Override
     public void whenConfigured(Runnable listener) {
-        throw new UnsupportedOperationException("no test changes the configuration");
+        // No test changes the configuration.
+
     }
 
     @Override

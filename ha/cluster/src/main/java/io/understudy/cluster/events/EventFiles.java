@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The numbered events on this member's disk: JSON lines in files that are only appended to. A file
@@ -79,12 +78,10 @@ final class EventFiles {
         this.clock = clock;
         this.alarm = alarm;
         DurableFile.makeDirectories(directory);
-        try (Stream<Path> found = Files.list(directory)) {
-            for (Path file : (Iterable<Path>) found::iterator) {
-                String name = file.getFileName().toString();
-                if (name.matches("events-\\d{19}\\.jsonl")) {
-                    files.put(Long.parseLong(name.substring(7, 26)), file);
-                }
+        for (Path file : DurableFile.list(directory)) {
+            String name = file.getFileName().toString();
+            if (name.matches("events-\\d{19}\\.jsonl")) {
+                files.put(Long.parseLong(name.substring(7, 26)), file);
             }
         }
         load();

@@ -4,14 +4,13 @@ import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration.Role;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Path;
+import io.understudy.os.io.Digests;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * One heartbeat datagram.
@@ -56,14 +55,7 @@ record Beat(
         private final Mac mac;
 
         Codec(Secret secret, String cluster) {
-            try {
-                mac = Mac.getInstance("HmacSHA256");
-                mac.init(
-                        new SecretKeySpec(
-                                secret.derive("heartbeat 1 of cluster " + cluster), "HmacSHA256"));
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("every JDK has HmacSHA256", e);
-            }
+            mac = Digests.hmacSha256(secret.derive("heartbeat 1 of cluster " + cluster));
         }
 
         void encode(Beat beat, ByteBuffer out) {

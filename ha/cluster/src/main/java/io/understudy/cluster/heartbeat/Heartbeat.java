@@ -448,11 +448,7 @@ public final class Heartbeat implements AutoCloseable {
     public void close() {
         closed = true;
         datagrams.selector().wakeup();
-        try {
-            thread.join(2_000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, 2_000);
         datagrams.close();
     }
 }

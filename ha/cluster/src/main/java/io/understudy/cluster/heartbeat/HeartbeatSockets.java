@@ -2,6 +2,7 @@ package io.understudy.cluster.heartbeat;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Path;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,11 +81,7 @@ final class HeartbeatSockets implements AutoCloseable {
     void disconnect(NodeName peer) {
         DatagramChannel sender = senders.remove(peer);
         if (sender != null) {
-            try {
-                sender.close();
-            } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "closing a sending socket", e);
-            }
+            ResourceStack.closeQuietly(sender);
         }
     }
 

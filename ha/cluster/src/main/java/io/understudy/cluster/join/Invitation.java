@@ -10,6 +10,7 @@ import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.join.JoinCode;
 import io.understudy.core.join.OpenSeat;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -121,7 +122,11 @@ public final class Invitation implements AutoCloseable {
 
     private void serve(Socket plain, Consumer<OpenSeat> joined) {
         try {
-            Future<?> end = timer.schedule(() -> end(plain), VISIT_SECONDS, TimeUnit.SECONDS);
+            Future<?> end =
+                    timer.schedule(
+                            () -> ResourceStack.closeQuietly(plain),
+                            VISIT_SECONDS,
+                            TimeUnit.SECONDS);
             try {
                 talk(plain, joined);
             } finally {
@@ -161,14 +166,6 @@ public final class Invitation implements AutoCloseable {
         line.say(new Done(name));
     }
 
-    private static void end(Socket plain) {
-        try {
-            plain.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "A visit did not end", e);
-        }
-    }
-
     private synchronized void pause() {
         try {
             wait(PAUSE_MILLIS);
@@ -182,6 +179,6 @@ public final class Invitation implements AutoCloseable {
     public void close() throws IOException {
         timer.shutdownNow();
         door.close();
-        end(visitor);
+        ResourceStack.closeQuietly(visitor);
     }
 }

@@ -10,7 +10,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * Audit records of commands that ran without the node, kept in the data directory until the node
@@ -44,9 +43,7 @@ public record PendingAudit(Instant time, String who, String command, String outc
     /** Passes on the stored records, oldest first, and deletes each one that was taken. */
     public static synchronized void drain(Path data, Sink sink) throws IOException {
         List<Path> files;
-        try (Stream<Path> all = Files.list(data)) {
-            files = all.filter(PendingAudit::isRecord).sorted().toList();
-        }
+        files = DurableFile.list(data).stream().filter(PendingAudit::isRecord).toList();
         for (Path file : files) {
             sink.add(PeerJson.read(Files.readAllBytes(file), PendingAudit.class));
             Files.delete(file);

@@ -21,13 +21,12 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -53,7 +52,7 @@ public final class Peering implements AutoCloseable {
     /** Whose names and stored passwords other users of the host need not see. */
     private static final String PEOPLE = "people";
 
-    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final ResourceStack parts = new ResourceStack();
     private final PeerServer server;
     private final PeerClient client;
     private final QuorumLedger ledger;
@@ -101,8 +100,8 @@ public final class Peering implements AutoCloseable {
             throws IOException {
         try {
             clock = Clock.systemDefaultZone();
-            server = keep(new PeerServer(node, secret, version));
-            client = keep(new PeerClient(node, secret, version));
+            server = parts.add(new PeerServer(node, secret, version));
+            client = parts.add(new PeerClient(node, secret, version));
             // Before anything else of the directory: whether it has voted is told by what is there.
             disk = MemberDisk.open(data);
             PrivateData.restrict(data, node.role());
@@ -112,13 +111,13 @@ public final class Peering implements AutoCloseable {
                 suffrage.use(Quorum.NONE);
             }
             RegisterVoter voter =
-                    keep(
+                    parts.add(
                             new RegisterVoter(
                                     QuorumLedger.SPACE, data.resolve("ledger"), alarm, suffrage));
             if (node.isVoter()) {
                 voter.serve(server);
             }
-            ledger = keep(new QuorumLedger(node, voter, client, CALL_LIMIT));
+            ledger = parts.add(new QuorumLedger(node, voter, client, CALL_LIMIT));
             configuration = document(ReplicatedConfiguration.SPACE, node, data, clock, alarm);
             ReplicatedConfiguration held = document("holds", node, data, clock, alarm);
             holds = new Holds(held, clock);
@@ -131,7 +130,7 @@ public final class Peering implements AutoCloseable {
             notices = document("notices", node, data, clock, alarm);
             services = document("services", node, data, clock, alarm);
             events =
-                    keep(
+                    parts.add(
                             new EventLog(
                                     node,
                                     data.resolve("events"),
@@ -141,8 +140,10 @@ public final class Peering implements AutoCloseable {
                                     clock,
                                     alarm,
                                     suffrage));
-            proof = keep(new ProofOfDeath(node, client, PROOF_LIMIT, System::nanoTime));
-            heartbeat = keep(new Heartbeat(node, secret, version, timers, proof, System::nanoTime));
+            proof = parts.add(new ProofOfDeath(node, client, PROOF_LIMIT, System::nanoTime));
+            heartbeat =
+                    parts.add(
+                            new Heartbeat(node, secret, version, timers, proof, System::nanoTime));
             heartbeat.listen(proof);
             addresses = new AddressChanges(heartbeat);
             client.routeBy(heartbeat::observed);
@@ -163,7 +164,9 @@ public final class Peering implements AutoCloseable {
                                             documents.stream().map(ReplicatedConfiguration::voter))
                                     .toList());
             heartbeat.listen(whenHeard());
-            reports = keep(new Reports(node.name(), server, client, heartbeat, System::nanoTime));
+            reports =
+                    parts.add(
+                            new Reports(node.name(), server, client, heartbeat, System::nanoTime));
             Claims claims = new Claims(node.name(), version, events);
             server.whenRefused(claims);
             heartbeat.listen(claims);
@@ -171,7 +174,7 @@ public final class Peering implements AutoCloseable {
             Neighbours.serve(server);
             HostWords.serve(server, data, clock);
             enroller =
-                    keep(
+                    parts.add(
                             new Enroller(
                                     node,
                                     disk,
@@ -196,7 +199,7 @@ public final class Peering implements AutoCloseable {
             String space, NodeConfiguration node, Path data, Clock clock, Consumer<String> alarm)
             throws IOException {
         Path directory = data.resolve(space);
-        return keep(
+        return parts.add(
                 new ReplicatedConfiguration(
                         space,
                         node,
@@ -386,24 +389,9 @@ public final class Peering implements AutoCloseable {
         return reports;
     }
 
-    private <T extends AutoCloseable> T keep(T part) {
-        parts.push(part);
-        return part;
-    }
-
     /** Ends everything in the reverse order, the peer port last. */
     @Override
     public void close() {
-        while (!parts.isEmpty()) {
-            AutoCloseable part = parts.pop();
-            try {
-                part.close();
-            } catch (Exception e) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        part.getClass().getSimpleName() + " did not stop in good order",
-                        e);
-            }
-        }
+        parts.close();
     }
 }

@@ -2,6 +2,7 @@ package io.understudy.cluster.peer;
 
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -34,7 +35,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
     record Connection(Socket plain, DataInputStream in, DataOutputStream out, boolean node) {
 
         void close() {
-            Doors.close(plain);
+            ResourceStack.closeQuietly(plain);
         }
     }
 
@@ -50,7 +51,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
             plain.setTcpNoDelay(true);
             plain.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
         } catch (IOException e) {
-            Doors.close(plain);
+            ResourceStack.closeQuietly(plain);
             throw new PeerException(
                     PeerException.Kind.NOT_CONNECTED,
                     Phrase.of("peer.not-connected", peer, target, reason(e)),
@@ -59,13 +60,13 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
         try {
             return greet(peer, target, plain);
         } catch (IOException e) {
-            Doors.close(plain);
+            ResourceStack.closeQuietly(plain);
             throw new PeerException(
                     PeerException.Kind.NOT_CONNECTED,
                     Phrase.of("peer.no-handshake", peer, target, reason(e)),
                     e);
         } catch (PeerException e) {
-            Doors.close(plain);
+            ResourceStack.closeQuietly(plain);
             throw e;
         }
     }

@@ -1,6 +1,7 @@
 package io.understudy.cluster.peer;
 
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -143,10 +144,10 @@ final class Doors implements AutoCloseable {
         synchronized (this) {
             closed = true;
             if (direct != null) {
-                close(direct);
+                ResourceStack.closeQuietly(direct);
             }
         }
-        close(main);
+        ResourceStack.closeQuietly(main);
         awaitEnd();
     }
 
@@ -158,15 +159,6 @@ final class Doors implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Closes a socket; what it says of that is of use to nobody. */
-    static void close(AutoCloseable socket) {
-        try {
-            socket.close();
-        } catch (Exception e) {
-            LOG.log(System.Logger.Level.DEBUG, "A socket did not close", e);
         }
     }
 }

@@ -64,8 +64,7 @@ final class FramedInput extends InputStream {
                 case DATA -> frame = ByteBuffer.wrap(next.content());
                 case END -> ended = true;
                 default ->
-                        throw new PhrasedIOException(
-                                Phrase.of("peer.stream-failed", source, next.message()));
+                        throw new PhrasedIOException("peer.stream-failed", source, next.message());
             }
         }
         return frame.hasRemaining();

@@ -5,6 +5,7 @@ import io.understudy.cluster.tls.MemberTls;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -235,7 +236,7 @@ public final class PeerServer implements AutoCloseable {
     }
 
     private void leave(Socket plain) {
-        Doors.close(plain);
+        ResourceStack.closeQuietly(plain);
         connections.remove(plain);
     }
 
@@ -262,7 +263,8 @@ public final class PeerServer implements AutoCloseable {
     }
 
     private void listen(Socket plain, Guest guest) throws IOException {
-        try (StallWatch watch = new StallWatch(scheduler, ANSWER_STALL, () -> Doors.close(plain))) {
+        try (StallWatch watch =
+                new StallWatch(scheduler, ANSWER_STALL, () -> ResourceStack.closeQuietly(plain))) {
             AnswerWriter answers = new AnswerWriter(guest.connection().out(), watch);
             while (true) {
                 Frame frame = Frame.read(guest.connection().in());
@@ -375,7 +377,8 @@ public final class PeerServer implements AutoCloseable {
     private void stream(Socket plain, Guest guest, Call call, PeerStreamHandler<byte[]> handler)
             throws IOException {
         // Closing it is what ends a write that the reader never takes.
-        try (StallWatch watch = new StallWatch(scheduler, STREAM_STALL, () -> Doors.close(plain))) {
+        try (StallWatch watch =
+                new StallWatch(scheduler, STREAM_STALL, () -> ResourceStack.closeQuietly(plain))) {
             FramedOutput out = new FramedOutput(guest.connection().out(), watch);
             try {
                 handler.handle(new PeerRequest<>(guest.name(), call.body()), out);
@@ -399,7 +402,7 @@ public final class PeerServer implements AutoCloseable {
     @Override
     public void close() {
         doors.close();
-        connections.forEach(Doors::close);
+        connections.forEach(ResourceStack::closeQuietly);
         end();
     }
 

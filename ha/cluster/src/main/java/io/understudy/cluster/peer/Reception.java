@@ -3,6 +3,7 @@ package io.understudy.cluster.peer;
 import io.understudy.cluster.peer.Dialling.Connection;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -73,7 +74,11 @@ final class Reception {
     Optional<Guest> greet(Socket plain) {
         Future<?> late = null;
         try {
-            late = timer.schedule(() -> Doors.close(plain), GREETING_MILLIS, TimeUnit.MILLISECONDS);
+            late =
+                    timer.schedule(
+                            () -> ResourceStack.closeQuietly(plain),
+                            GREETING_MILLIS,
+                            TimeUnit.MILLISECONDS);
             plain.setTcpNoDelay(true);
             SSLSocket socket = tls.answer(plain);
             DataInputStream in =

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The file of one register: a line with format and checksum, then JSON. A file that does not match
@@ -42,14 +41,13 @@ final class RegisterFile {
 
     /** Returns the names of all registers in a directory, damaged ones too, in order. */
     static List<String> keys(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> KEY_FILE.matcher(file.getFileName().toString()))
-                    .filter(Matcher::matches)
-                    .map(name -> name.group(1))
-                    .distinct()
-                    .sorted()
-                    .toList();
-        }
+        return DurableFile.list(directory).stream()
+                .map(file -> KEY_FILE.matcher(file.getFileName().toString()))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Reads what is kept; null if the file was damaged now or earlier. */

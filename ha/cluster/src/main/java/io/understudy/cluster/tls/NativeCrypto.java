@@ -1,12 +1,12 @@
 package io.understudy.cluster.tls;
 
+import io.understudy.os.io.Digests;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.Provider;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.conscrypt.Conscrypt;
 
 /**
@@ -57,16 +57,11 @@ public final class NativeCrypto {
 
     /** Returns the HMAC-SHA-256 (RFC 2104) of some bytes one after another. */
     public static byte[] hmac(byte[] key, byte[]... texts) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            for (byte[] text : texts) {
-                mac.update(text);
-            }
-            return mac.doFinal();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
+        Mac mac = Digests.hmacSha256(key);
+        for (byte[] text : texts) {
+            mac.update(text);
         }
+        return mac.doFinal();
     }
 
     /** Returns a new AES-GCM. */

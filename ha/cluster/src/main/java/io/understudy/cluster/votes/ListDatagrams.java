@@ -6,6 +6,7 @@ import io.understudy.core.lease.LeaseAnswer;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseRenewal;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -156,10 +157,6 @@ final class ListDatagrams implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "closing the socket for lists", e);
-        }
+        ResourceStack.closeQuietly(socket);
     }
 }

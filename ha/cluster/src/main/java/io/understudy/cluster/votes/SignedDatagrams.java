@@ -3,6 +3,7 @@ package io.understudy.cluster.votes;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
+import io.understudy.os.io.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -10,12 +11,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The format of datagrams about leases: a kind, the content, and an HMAC over both names too. */
 final class SignedDatagrams {
@@ -39,15 +38,7 @@ final class SignedDatagrams {
 
     SignedDatagrams(NodeConfiguration node, Secret secret) {
         self = node.name();
-        try {
-            mac = Mac.getInstance("HmacSHA256");
-            mac.init(
-                    new SecretKeySpec(
-                            secret.derive("lists 1 of cluster " + node.clusterName()),
-                            "HmacSHA256"));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
-        }
+        mac = Digests.hmacSha256(secret.derive("lists 1 of cluster " + node.clusterName()));
     }
 
     /**

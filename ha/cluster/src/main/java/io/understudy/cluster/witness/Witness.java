@@ -7,12 +7,11 @@ import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.timing.Timers;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -23,7 +22,7 @@ public final class Witness implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Witness.class.getName());
 
-    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final ResourceStack parts = new ResourceStack();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Peering peering;
 
@@ -32,7 +31,7 @@ public final class Witness implements AutoCloseable {
             Secret secret = Secret.load(secretFile);
             // Opened first and so closed last: a refused port tells peers that nothing runs here.
             peering =
-                    keep(
+                    parts.add(
                             new Peering(
                                     node,
                                     data,
@@ -40,7 +39,7 @@ public final class Witness implements AutoCloseable {
                                     ProductVersion.current(),
                                     Timers.FAST,
                                     Witness::alarm));
-            LeaseVotes votes = keep(LeaseVotes.of(node, data, secret, peering));
+            LeaseVotes votes = parts.add(LeaseVotes.of(node, data, secret, peering));
             MembershipService.serveAsWitness(peering);
             peering.start();
             votes.start();
@@ -78,21 +77,10 @@ public final class Witness implements AutoCloseable {
         LOG.log(Level.ERROR, sentence);
     }
 
-    private <T extends AutoCloseable> T keep(T part) {
-        parts.push(part);
-        return part;
-    }
-
     /** Ends it in good order. */
     @Override
     public void close() {
-        while (!parts.isEmpty()) {
-            try {
-                parts.pop().close();
-            } catch (Exception e) {
-                LOG.log(Level.WARNING, "A part of the witness did not stop in good order", e);
-            }
-        }
+        parts.close();
         ended.countDown();
     }
 }

@@ -1,7 +1,6 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.os.process.CommandResult;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +79,7 @@ public final class FenceAgent {
     /** Checks that the agent reports a target that is known to run as powered on. */
     public void requireOn() throws PhrasedIOException {
         if (!isOn()) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-wrong", name));
+            throw new PhrasedIOException("heard.arbiter.fence-wrong", name);
         }
     }
 
@@ -92,7 +91,7 @@ public final class FenceAgent {
             throw failed(action, result);
         }
         if (isOn() != on) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-no-effect", name, action));
+            throw new PhrasedIOException("heard.arbiter.fence-no-effect", name, action);
         }
     }
 
@@ -103,23 +102,21 @@ public final class FenceAgent {
                         .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                         .findFirst()
                         .orElseThrow(
-                                () ->
-                                        new PhrasedIOException(
-                                                Phrase.of("heard.arbiter.fence-missing", name)));
+                                () -> new PhrasedIOException("heard.arbiter.fence-missing", name));
         // The action goes first: an agent whose input is cut short would otherwise reboot.
         StringBuilder input = new StringBuilder("action=" + action + "\n");
         options.forEach((key, value) -> input.append(key).append('=').append(value).append('\n'));
         try {
             return COMMANDS.run(List.of(program.toString()), input.toString(), limit);
         } catch (IOException e) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-failed", name, action, e));
+            throw new PhrasedIOException("heard.arbiter.fence-failed", name, action, e);
         }
     }
 
     private PhrasedIOException failed(String action, CommandResult result) {
         if (result.timedOut()) {
             return new PhrasedIOException(
-                    Phrase.of("heard.arbiter.fence-hangs", name, action, limit.toSeconds()));
+                    "heard.arbiter.fence-hangs", name, action, limit.toSeconds());
         }
         String cause =
                 result.output()
@@ -136,10 +133,9 @@ public final class FenceAgent {
         // Without the agent's timestamp, a repeated failure is the same problem.
         cause = cause.replaceFirst("^.*ERROR:\\s*", "");
         return new PhrasedIOException(
-                Phrase.of(
-                        "heard.arbiter.fence-failed",
-                        name,
-                        action,
-                        cause.isBlank() ? result.status() : cause));
+                "heard.arbiter.fence-failed",
+                name,
+                action,
+                cause.isBlank() ? result.status() : cause);
     }
 }

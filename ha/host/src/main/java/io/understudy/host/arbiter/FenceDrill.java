@@ -1,7 +1,6 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.casting.Arbiter;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -28,7 +27,7 @@ public final class FenceDrill {
     public void run(FenceAgent agent, BooleanSupplier peerAnswers, Runnable whileOff)
             throws IOException {
         if (!peerAnswers.getAsBoolean()) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.drill-no-peer"));
+            throw new PhrasedIOException("heard.arbiter.drill-no-peer");
         }
         agent.requireOn();
         if (!Files.isWritable(result.file().getParent())) {
@@ -56,7 +55,7 @@ public final class FenceDrill {
     public void requirePassed(FenceAgent agent) throws PhrasedIOException {
         requireNotFailed(agent);
         if (!result.is(passed(agent))) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.drill-missing", agent.name()));
+            throw new PhrasedIOException("heard.arbiter.drill-missing", agent.name());
         }
     }
 
@@ -82,15 +81,14 @@ public final class FenceDrill {
     private static PhrasedIOException tooSlow(FenceAgent agent, Duration took) {
         long seconds = took.toSeconds() + 1;
         return new PhrasedIOException(
-                Phrase.of(
-                        "heard.arbiter.drill-slow",
-                        agent.name(),
-                        seconds,
-                        agent.fenceTime().toSeconds(),
-                        seconds * 3 / 2));
+                "heard.arbiter.drill-slow",
+                agent.name(),
+                seconds,
+                agent.fenceTime().toSeconds(),
+                seconds * 3 / 2);
     }
 
     private static PhrasedIOException failure(FenceAgent agent) {
-        return new PhrasedIOException(Phrase.of("heard.arbiter.drill-failed", agent.name()));
+        return new PhrasedIOException("heard.arbiter.drill-failed", agent.name());
     }
 }

@@ -2,7 +2,6 @@ package io.understudy.host.arbiter;
 
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.parse.SavedText;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +46,7 @@ public final class FenceFiles {
             if (!option.matches()
                     || ACTION_KEYS.contains(option.group(1).toLowerCase(Locale.ROOT))
                     || options.put(option.group(1), option.group(2)) != null) {
-                throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-line", file, number));
+                throw new PhrasedIOException("heard.arbiter.fence-line", file, number);
             }
         }
         return options;
@@ -61,8 +60,8 @@ public final class FenceFiles {
                 return SavedText.readAll(bytes);
             }
         } catch (IOException e) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-file", file));
+            throw new PhrasedIOException("heard.arbiter.fence-file", file);
         }
-        throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-file", file));
+        throw new PhrasedIOException("heard.arbiter.fence-file", file);
     }
 }

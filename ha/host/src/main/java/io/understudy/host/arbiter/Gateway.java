@@ -1,7 +1,6 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.config.address.IpAddress;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -43,14 +42,13 @@ public record Gateway(IpAddress address, Optional<Link> link) {
                             ? named(numeric(InetAddress.getByName(configured.get())), own)
                             : ofDefaultRoute(own);
             if (!own.isLoopbackAddress() && found.isNode(members)) {
-                throw new PhrasedIOException(
-                        Phrase.of("heard.arbiter.gateway-is-node", found.address));
+                throw new PhrasedIOException("heard.arbiter.gateway-is-node", found.address);
             }
             return found;
         } catch (PhrasedIOException e) {
             throw e;
         } catch (IOException e) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.gateway-unknown", e));
+            throw new PhrasedIOException("heard.arbiter.gateway-unknown", e);
         }
     }
 
@@ -78,7 +76,7 @@ public record Gateway(IpAddress address, Optional<Link> link) {
         NetworkInterface main = NetworkInterface.getByInetAddress(own);
         List<DefaultRoutes.Route> routes = DefaultRoutes.read();
         if (routes.isEmpty()) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.no-gateway"));
+            throw new PhrasedIOException("heard.arbiter.no-gateway");
         }
         DefaultRoutes.Route route =
                 routes.stream()

@@ -147,8 +147,7 @@ public final class Share {
     private String claim(String file) throws PhrasedIOException {
         Matcher owner = OWNER.matcher(run(CLAIM, file));
         if (!owner.find()) {
-            throw new PhrasedIOException(
-                    Phrase.of("heard.arbiter.share-no-owner", directory.resolve(file)));
+            throw new PhrasedIOException("heard.arbiter.share-no-owner", directory.resolve(file));
         }
         return owner.group(1);
     }
@@ -169,13 +168,13 @@ public final class Share {
                             ENTER + script,
                             limit);
         } catch (IOException e) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.share-failed", directory, e));
+            throw new PhrasedIOException("heard.arbiter.share-failed", directory, e);
         }
         if (result.succeeded()) {
             return result.output();
         }
         if (result.timedOut()) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.share-hangs", directory));
+            throw new PhrasedIOException("heard.arbiter.share-hangs", directory);
         }
         throw new PhrasedIOException(
                 switch (result.status()) {

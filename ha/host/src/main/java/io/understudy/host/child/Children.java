@@ -129,7 +129,7 @@ public final class Children {
             left = enclosure.processes();
         }
         if (!left.isEmpty()) {
-            throw new PhrasedIOException(Phrase.of("host.leftovers-alive", left, key, instance));
+            throw new PhrasedIOException("host.leftovers-alive", left, key, instance);
         }
     }
 
@@ -321,14 +321,13 @@ public final class Children {
                 key,
                 instance);
         if (!ProcessTree.kill(left.get())) {
-            throw new PhrasedIOException(
-                    Phrase.of("host.leftover-alive", left.get().pid(), key, instance));
+            throw new PhrasedIOException("host.leftover-alive", left.get().pid(), key, instance);
         }
     }
 
     private void requireGuard(Phrase without) throws IOException {
         if (guard.required() && !guard.guarded()) {
-            throw new PhrasedIOException(Phrase.of("host.guard-lost", without));
+            throw new PhrasedIOException("host.guard-lost", without);
         }
     }
 }

@@ -171,11 +171,7 @@ public final class GuardLink implements AutoCloseable {
             closed = true;
         }
         selector.wakeup();
-        try {
-            reader.join(1000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(reader, 1000);
         release();
     }
 

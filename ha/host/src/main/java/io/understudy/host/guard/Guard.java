@@ -440,11 +440,7 @@ public final class Guard implements AutoCloseable {
         }
         registry.close();
         sentinel.close();
-        try {
-            thread.join(5000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, 5000);
         // Addresses that are still here go with their lifetime; ports are as if never guarded.
         host.close();
         gate.close();

@@ -7,7 +7,6 @@ import io.understudy.os.threads.Threads;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Writes the registry on a thread of its own, {@code guard-registry-1}, which {@link #close} ends:
@@ -58,11 +57,7 @@ final class RegistryWriter implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdown();
-        try {
-            thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.awaitTermination(thread, CLOSE_MILLIS);
     }
 
     private static ThreadPoolExecutor latestOnly() {

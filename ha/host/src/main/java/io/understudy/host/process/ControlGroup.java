@@ -2,7 +2,6 @@ package io.understudy.host.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -88,7 +87,7 @@ public record ControlGroup(Path directory) implements Enclosure {
     public void make() throws IOException {
         Files.createDirectories(directory);
         if (!Files.isWritable(directory.resolve("cgroup.procs"))) {
-            throw new PhrasedIOException(Phrase.of("host.no-control-group", directory));
+            throw new PhrasedIOException("host.no-control-group", directory);
         }
     }
 

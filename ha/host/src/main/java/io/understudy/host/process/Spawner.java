@@ -1,5 +1,6 @@
 package io.understudy.host.process;
 
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.process.ChildPrefix;
 import io.understudy.os.process.CommandResult;
 import io.understudy.os.process.ProcessId;
@@ -111,12 +112,7 @@ public final class Spawner implements AutoCloseable {
      */
     public CommandResult run(Launch launch, Enclosure enclosure, String input, Duration limit)
             throws IOException, InterruptedException {
-        Path output =
-                Files.createTempFile(
-                        "understudy-",
-                        ".out",
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")));
+        Path output = Files.createTempFile("understudy-", ".out", PrivateFiles.NEW_FILE);
         try {
             ProcessBuilder builder = builder(launch);
             builder.redirectOutput(output.toFile());
@@ -222,7 +218,7 @@ public final class Spawner implements AutoCloseable {
                 }
             }
         }
-        throw new PhrasedIOException(Phrase.of("no-program", launch.name(), program));
+        throw new PhrasedIOException("no-program", launch.name(), program);
     }
 
     /**

@@ -127,11 +127,7 @@ public final class ServiceManager implements AutoCloseable {
     public void close() {
         closing.countDown();
         if (thread != null) {
-            try {
-                thread.join(CLOSE_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.join(thread, CLOSE_MILLIS);
         }
         synchronized (this) {
             notifications.close();

@@ -66,7 +66,7 @@ public final class ServedRecord {
         InstanceName instance = configured.name();
         Lock lock = lock(instance).writeLock();
         if (!lock.tryLock(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new PhrasedIOException(Phrase.of("host.being-replaced", instance));
+            throw new PhrasedIOException("host.being-replaced", instance);
         }
         try {
             forgetHandOver(instance);
@@ -141,7 +141,7 @@ public final class ServedRecord {
             throws IOException {
         Lock lock = lock(instance).readLock();
         if (!lock.tryLock()) {
-            throw new PhrasedIOException(Phrase.of("host.starting-here", instance));
+            throw new PhrasedIOException("host.starting-here", instance);
         }
         try {
             if (epoch(instance) == seen) {

@@ -50,7 +50,7 @@ final class FencePolicy implements ArbiterPolicy {
             verified = agent.fingerprint();
         } else if (ranBefore && peer.answers()) {
             verified = "";
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-wrong", agent.name()));
+            throw new PhrasedIOException("heard.arbiter.fence-wrong", agent.name());
         }
         requireTrusted(agent);
     }
@@ -58,7 +58,7 @@ final class FencePolicy implements ArbiterPolicy {
     private void requireTrusted(FenceAgent agent) throws PhrasedIOException {
         drill.requireNotFailed(agent);
         if (!verified.equals(agent.fingerprint())) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.fence-unverified", agent.name()));
+            throw new PhrasedIOException("heard.arbiter.fence-unverified", agent.name());
         }
     }
 

@@ -39,7 +39,7 @@ final class SharePolicy implements ArbiterPolicy {
     @Override
     public void hold(long term) throws IOException {
         if (!owns(term)) {
-            throw new PhrasedIOException(Phrase.of("heard.arbiter.share-taken", directory));
+            throw new PhrasedIOException("heard.arbiter.share-taken", directory);
         }
     }
 

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -127,11 +126,7 @@ public final class HistoryTask implements AutoCloseable {
         }
         thread.execute(this::save);
         thread.shutdown();
-        try {
-            thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.awaitTermination(thread, CLOSE_TIMEOUT.toMillis());
         thread.shutdownNow();
     }
 }

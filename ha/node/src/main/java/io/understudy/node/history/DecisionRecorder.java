@@ -244,11 +244,7 @@ public final class DecisionRecorder implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        try {
-            writer.join(2_000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(writer, 2_000);
         writer.interrupt();
     }
 }

@@ -60,11 +60,7 @@ public record HookRunner(
             listener.failed(instance, word(moment), why.get());
             if (hook.get().required()) {
                 throw new PhrasedIOException(
-                        Phrase.of(
-                                "host.required-hook-failed",
-                                word(moment),
-                                instance.name(),
-                                why.get()));
+                        "host.required-hook-failed", word(moment), instance.name(), why.get());
             }
         }
     }

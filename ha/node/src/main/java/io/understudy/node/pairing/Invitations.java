@@ -11,6 +11,7 @@ import io.understudy.core.join.OpenSeat;
 import io.understudy.core.view.InvitationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -108,11 +109,7 @@ public final class Invitations implements AutoCloseable {
 
         void end() {
             over = true;
-            try {
-                door.close();
-            } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "closing the door", e);
-            }
+            ResourceStack.closeQuietly(door);
         }
     }
 

@@ -33,8 +33,7 @@ final class LastCopySteps {
             throws InterruptedException {
         try {
             LastCopy copy =
-                    copier.orElseThrow(
-                            () -> new PhrasedIOException(Phrase.of("heard.last-copy-early")));
+                    copier.orElseThrow(() -> new PhrasedIOException("heard.last-copy-early"));
             if (step.step() == Step.LAST_COPY_CHECK) {
                 copy.check(instance);
             } else {

@@ -1,6 +1,7 @@
 package io.understudy.node.service;
 
 import io.understudy.host.process.JavaRuntime;
+import io.understudy.os.files.DurableFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The start command of a service that {@code understudy enable} added. The group names no
@@ -79,11 +79,9 @@ public final class BundledCommand {
     }
 
     private static String classPath(Path home) throws IOException {
-        try (Stream<Path> files = Files.list(home.resolve("lib/cli"))) {
-            return files.sorted()
-                    .map(Path::toString)
-                    .filter(file -> file.endsWith(".jar"))
-                    .collect(Collectors.joining(File.pathSeparator));
-        }
+        return DurableFile.list(home.resolve("lib/cli")).stream()
+                .map(Path::toString)
+                .filter(file -> file.endsWith(".jar"))
+                .collect(Collectors.joining(File.pathSeparator));
     }
 }

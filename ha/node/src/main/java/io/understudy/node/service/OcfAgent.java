@@ -1,7 +1,6 @@
 package io.understudy.node.service;
 
 import io.understudy.core.config.service.ServiceConfiguration;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ record OcfAgent(Path root, String name) {
      */
     void require() throws IOException {
         if (!Files.isExecutable(file())) {
-            throw new PhrasedIOException(Phrase.of("no-agent", name, file()));
+            throw new PhrasedIOException("no-agent", name, file());
         }
     }
 

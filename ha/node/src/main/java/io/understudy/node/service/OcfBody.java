@@ -149,7 +149,7 @@ final class OcfBody implements ServiceBody {
                             : said("stop", result, own));
             if (!group.kill(KILL_LIMIT)) {
                 throw new PhrasedIOException(
-                        Phrase.of("service.processes-alive", group.processes(), service.name()));
+                        "service.processes-alive", group.processes(), service.name());
             }
         }
         if (result.succeeded()) {
@@ -159,11 +159,10 @@ final class OcfBody implements ServiceBody {
         CommandResult after = act(asOf, "monitor", look, false);
         if (!OcfCode.NOT_RUNNING.is(after)) {
             throw new PhrasedIOException(
-                    Phrase.of(
-                            "service.not-stopped",
-                            service.name(),
-                            said("stop", result, own),
-                            said("monitor", after, look)));
+                    "service.not-stopped",
+                    service.name(),
+                    said("stop", result, own),
+                    said("monitor", after, look));
         }
     }
 

@@ -5,7 +5,6 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.json.Json;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.Reader;
@@ -141,8 +140,7 @@ final class PresenceCalls {
     private static HomeReply reply(HttpResponse<byte[]> answer) {
         try {
             if (answer.statusCode() != 200) {
-                throw new PhrasedIOException(
-                        Phrase.of("service.presence-status", answer.statusCode()));
+                throw new PhrasedIOException("service.presence-status", answer.statusCode());
             }
             return Json.LENIENT.readValue(answer.body(), HomeReply.class);
         } catch (IOException e) {

@@ -97,7 +97,7 @@ final class ProcessBody implements ServiceBody {
                         Long.toString(now.get().pid()));
             } else if (now.get().isAlive()) {
                 throw new PhrasedIOException(
-                        Phrase.of("service.process-alive", service.name(), now.get().pid()));
+                        "service.process-alive", service.name(), now.get().pid());
             }
         }
         if (now.isPresent()) {
@@ -111,10 +111,7 @@ final class ProcessBody implements ServiceBody {
     private void endLeftBehind(Child ended) throws IOException, InterruptedException {
         if (!ended.enclosure().kill(LEFT_LIMIT)) {
             throw new PhrasedIOException(
-                    Phrase.of(
-                            "service.children-alive",
-                            ended.enclosure().processes(),
-                            service.name()));
+                    "service.children-alive", ended.enclosure().processes(), service.name());
         }
     }
 

@@ -72,7 +72,7 @@ final class Systemctl {
     void requireRunning(Duration limit) throws IOException, InterruptedException {
         String state = run(List.of("is-system-running"), limit).lastLine().strip();
         if (!RUNS.contains(state)) {
-            throw new PhrasedIOException(Phrase.of("no-systemd", state));
+            throw new PhrasedIOException("no-systemd", state);
         }
     }
 
@@ -127,17 +127,16 @@ final class Systemctl {
         CommandResult result = run(List.of("daemon-reload"), limit);
         if (!result.succeeded()) {
             throw new PhrasedIOException(
-                    Phrase.of("service.no-runtime-setting", unit.name(), result.lastLine()));
+                    "service.no-runtime-setting", unit.name(), result.lastLine());
         }
         SystemdUnit now = show(unit.name(), limit);
         if (now.restarts()) {
             throw new PhrasedIOException(
-                    Phrase.of(
-                            "service.unit-restarts",
-                            unit.name(),
-                            now.get("Restart"),
-                            place,
-                            now.get("DropInPaths")));
+                    "service.unit-restarts",
+                    unit.name(),
+                    now.get("Restart"),
+                    place,
+                    now.get("DropInPaths"));
         }
     }
 

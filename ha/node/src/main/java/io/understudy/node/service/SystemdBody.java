@@ -67,11 +67,10 @@ final class SystemdBody implements ServiceBody {
         hold(seen.group());
         if (result.timedOut()) {
             throw new PhrasedIOException(
-                    Phrase.of("service.unit-late", unit, timers.startLimit().toSeconds()));
+                    "service.unit-late", unit, timers.startLimit().toSeconds());
         }
         if (!result.succeeded()) {
-            throw new PhrasedIOException(
-                    Phrase.of("service.unit-cannot-start", unit, result.lastLine()));
+            throw new PhrasedIOException("service.unit-cannot-start", unit, result.lastLine());
         }
         if (isHollow()) {
             end(timers.stopLimit(), seen.triggers());
@@ -143,13 +142,11 @@ final class SystemdBody implements ServiceBody {
             systemctl.run(List.of("kill", "--signal=SIGKILL", unit), ASK_LIMIT);
         }
         if (group.isPresent() && !group.get().kill(KILL_LIMIT)) {
-            throw new PhrasedIOException(
-                    Phrase.of("service.unit-alive", group.get().processes(), unit));
+            throw new PhrasedIOException("service.unit-alive", group.get().processes(), unit);
         }
         seen = systemctl.show(unit, ASK_LIMIT);
         if (!seen.isOver()) {
-            throw new PhrasedIOException(
-                    Phrase.of("service.unit-not-stopped", unit, seen.get("ActiveState")));
+            throw new PhrasedIOException("service.unit-not-stopped", unit, seen.get("ActiveState"));
         }
     }
 

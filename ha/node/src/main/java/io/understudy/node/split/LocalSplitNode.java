@@ -2,7 +2,6 @@ package io.understudy.node.split;
 
 import io.understudy.core.view.SplitReport;
 import io.understudy.core.view.SplitsView.SplitSummary;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,7 +59,7 @@ public record LocalSplitNode(String name, SplitRepository repository, LoserData 
     private SplitRecord require(String id) throws IOException {
         return repository
                 .find(id)
-                .orElseThrow(() -> new PhrasedIOException(Phrase.of("host.no-split-data", id)));
+                .orElseThrow(() -> new PhrasedIOException("host.no-split-data", id));
     }
 
     private static String time(Instant instant) {

@@ -112,8 +112,7 @@ public final class LoserData {
             List<SplitCopy> all = setAside(split);
             for (SplitCopy copy : all) {
                 if (copies.inUse(copy)) {
-                    throw new PhrasedIOException(
-                            Phrase.of("storage.server-running-in", copy.path()));
+                    throw new PhrasedIOException("storage.server-running-in", copy.path());
                 }
             }
             for (SplitCopy copy : all) {
@@ -166,9 +165,7 @@ public final class LoserData {
                             .orElseThrow(
                                     () ->
                                             new PhrasedIOException(
-                                                    Phrase.of(
-                                                            "host.no-longer-configured",
-                                                            copy.path())));
+                                                    "host.no-longer-configured", copy.path()));
             return engine.compareSetAside(copy, sink);
         } catch (SQLException | IOException e) {
             return failed(copy.instance(), copy.database(), e);
@@ -215,7 +212,7 @@ public final class LoserData {
     private List<SplitCopy> setAside(SplitRecord split) throws IOException {
         List<SplitCopy> all = replicated(split);
         if (all.stream().anyMatch(copy -> copy.state() == SplitCopyState.PENDING)) {
-            throw new PhrasedIOException(Phrase.of("host.rebuilding"));
+            throw new PhrasedIOException("host.rebuilding");
         }
         return all;
     }
@@ -232,7 +229,7 @@ public final class LoserData {
     private void acquire() throws IOException {
         try {
             if (!lock.tryLock(LOCK_SECONDS, TimeUnit.SECONDS)) {
-                throw new PhrasedIOException(Phrase.of("host.comparison-running"));
+                throw new PhrasedIOException("host.comparison-running");
             }
         } catch (InterruptedException e) {
             throw interrupted();

@@ -2,7 +2,6 @@ package io.understudy.node.split;
 
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.os.files.DurableFile;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +30,7 @@ public final class SplitRepository {
             }
             return List.of(stored);
         } catch (IOException e) {
-            throw new PhrasedIOException(Phrase.of("host.split-unreadable", file, e), e);
+            throw new PhrasedIOException("host.split-unreadable", file, e);
         }
     }
 

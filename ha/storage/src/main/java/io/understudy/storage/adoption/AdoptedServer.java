@@ -77,7 +77,7 @@ public final class AdoptedServer {
                             ? ServerLayout.load(saved)
                             : ServerLayout.detect(place.database(), kind);
         } catch (IOException e) {
-            throw new DatabaseException(Phrase.of("storage.server-not-found", place, e), e);
+            throw new DatabaseException("storage.server-not-found", place, e);
         }
         directory = new CopyDirectory(place.root(), layout.data(), layout.account());
         service = new SystemService(layout, children, place.log());
@@ -99,7 +99,7 @@ public final class AdoptedServer {
         Path marker = layout.data().resolve(ADOPTABLE);
         if (!create && !directory.creationWasCut() && !Files.exists(marker)) {
             throw new DatabaseException(
-                    Phrase.of("heard.adopt-foreign", place, layout.data(), ShellWord.of(marker)));
+                    "heard.adopt-foreign", place, layout.data(), ShellWord.of(marker));
         }
     }
 
@@ -149,8 +149,7 @@ public final class AdoptedServer {
         long deadline = System.nanoTime() + SERVICE_LIMIT.toNanos();
         while (!CopyProcesses.serversIn(layout.data()).isEmpty()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new PhrasedIOException(
-                        Phrase.of("storage.server-does-not-stop", layout.data()));
+                throw new PhrasedIOException("storage.server-does-not-stop", layout.data());
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
@@ -224,7 +223,7 @@ public final class AdoptedServer {
                 service.control("start", SERVICE_LIMIT);
             }
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(Phrase.of("storage.not-released", place, e), e);
+            throw new DatabaseException("storage.not-released", place, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new DatabaseException(Phrase.of("storage.release-interrupted", place), e);
@@ -248,7 +247,7 @@ public final class AdoptedServer {
 
     /** Returns the error for a set-aside copy of an adopted server, which cannot be compared. */
     public static IOException notCompared(Path copy) {
-        return new PhrasedIOException(Phrase.of("heard.adopt-not-compared", copy));
+        return new PhrasedIOException("heard.adopt-not-compared", copy);
     }
 
     /** Returns the site's listen addresses that exist on this host, followed by {@code needed}. */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Account;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Reads a site's configuration files, and copies them to a new standby. Only files that the
@@ -40,7 +38,7 @@ public record ConfigurationFiles(ServerLayout layout) {
     public String read(Path file) throws IOException {
         PosixFileAttributes is = Files.readAttributes(file, PosixFileAttributes.class);
         if (!is.isRegularFile() || is.size() > MAX_BYTES) {
-            throw new PhrasedIOException(Phrase.of("storage.not-a-configuration", file));
+            throw new PhrasedIOException("storage.not-a-configuration", file);
         }
         if (layout.account().filter(account -> !mayRead(account, is)).isPresent()) {
             throw new AccessDeniedException(
@@ -58,13 +56,11 @@ public record ConfigurationFiles(ServerLayout layout) {
 
     /** Returns the files of an included directory, in the order in which servers read them. */
     public static List<Path> in(Path directory, String extension) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(Files::isRegularFile)
-                    .filter(file -> file.getFileName().toString().endsWith(extension))
-                    .filter(file -> !file.getFileName().toString().startsWith("."))
-                    .sorted()
-                    .toList();
-        }
+        return DurableFile.list(directory).stream()
+                .filter(Files::isRegularFile)
+                .filter(file -> file.getFileName().toString().endsWith(extension))
+                .filter(file -> !file.getFileName().toString().startsWith("."))
+                .toList();
     }
 
     /** Writes those of the files that are below the main file's directory and not in the data. */
@@ -105,7 +101,7 @@ public record ConfigurationFiles(ServerLayout layout) {
 
     private static int bounded(int number, int limit) throws IOException {
         if (number < 0 || number > limit) {
-            throw new PhrasedIOException(Phrase.of("storage.configuration-damaged"));
+            throw new PhrasedIOException("storage.configuration-damaged");
         }
         return number;
     }
@@ -146,14 +142,14 @@ public record ConfigurationFiles(ServerLayout layout) {
             existing = existing.getParent();
         }
         if (!existing.toRealPath().startsWith(base)) {
-            throw new PhrasedIOException(Phrase.of("storage.configuration-outside", name, base));
+            throw new PhrasedIOException("storage.configuration-outside", name, base);
         }
         Files.createDirectories(file.getParent());
         if (!Files.isSymbolicLink(file)) {
             return file;
         }
         if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName().equals("root")) {
-            throw new PhrasedIOException(Phrase.of("storage.symbolic-link", file));
+            throw new PhrasedIOException("storage.symbolic-link", file);
         }
         return file.toRealPath();
     }

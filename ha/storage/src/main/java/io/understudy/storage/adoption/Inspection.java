@@ -83,14 +83,14 @@ public final class Inspection {
         Path data = layout.data();
         if (!Files.isDirectory(data) || !Files.exists(layout.configFile())) {
             Path missing = Files.isDirectory(data) ? layout.configFile() : data;
-            throw new PhrasedIOException(Phrase.of("adopt.no-server", missing));
+            throw new PhrasedIOException("adopt.no-server", missing);
         }
         if (layout.account().filter(owner -> owner.user().equals("root")).isPresent()) {
-            throw new PhrasedIOException(Phrase.of("adopt.owned-by-root", data));
+            throw new PhrasedIOException("adopt.owned-by-root", data);
         }
         if (!Account.isRoot()
                 && (layout.unit().isPresent() || !Files.isWritable(data.getParent()))) {
-            throw new PhrasedIOException(Phrase.of("adopt.not-root"));
+            throw new PhrasedIOException("adopt.not-root");
         }
         if (!Files.getFileStore(data).equals(Files.getFileStore(data.getParent()))) {
             problem("adopt.mount-point", data);
@@ -168,7 +168,7 @@ public final class Inspection {
         Path program = layout.program(name);
         if (!Files.isExecutable(program)
                 || (Account.isRoot() && !Files.getOwner(program).getName().equals("root"))) {
-            throw new PhrasedIOException(Phrase.of("adopt.no-program", program));
+            throw new PhrasedIOException("adopt.no-program", program);
         }
         return program.toString();
     }

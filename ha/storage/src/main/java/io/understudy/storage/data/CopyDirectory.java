@@ -2,7 +2,6 @@ package io.understudy.storage.data;
 
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Account;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.ShellWord;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The directory of one database on this node and what may lie in it: the copy ({@code data}), one
@@ -134,10 +132,9 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         if (isAdopted() || !Files.isDirectory(root)) {
             return exists();
         }
-        try (Stream<Path> entries = Files.list(root)) {
-            return entries.map(path -> path.getFileName().toString())
-                    .anyMatch(name -> name.startsWith("data") && !name.equals("data.incoming"));
-        }
+        return DurableFile.list(root).stream()
+                .map(path -> path.getFileName().toString())
+                .anyMatch(name -> name.startsWith("data") && !name.equals("data.incoming"));
     }
 
     /** Notes on disk that the first copy is being made, until {@link #install}. */
@@ -309,10 +306,8 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
     /** Empties a directory of a copy, keeping the directory. */
     public static void empty(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
-            try (Stream<Path> entries = Files.list(directory)) {
-                for (Path entry : (Iterable<Path>) entries::iterator) {
-                    DurableFile.removeTree(entry);
-                }
+            for (Path entry : DurableFile.list(directory)) {
+                DurableFile.removeTree(entry);
             }
         }
     }
@@ -325,7 +320,7 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         // A home directory is closed on purpose; opening it is its owner's decision.
         if (directory.equals(Path.of(System.getProperty("user.home")))) {
             throw new PhrasedIOException(
-                    Phrase.of("storage.cannot-traverse", directory, ShellWord.of(directory)));
+                    "storage.cannot-traverse", directory, ShellWord.of(directory));
         }
         permissions.add(PosixFilePermission.OTHERS_EXECUTE);
         Files.setPosixFilePermissions(directory, permissions);

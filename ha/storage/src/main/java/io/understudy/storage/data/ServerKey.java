@@ -6,7 +6,6 @@ import io.understudy.cluster.tls.CertificateWriter;
 import io.understudy.core.node.NodeName;
 import io.understudy.pki.Pem;
 import io.understudy.pki.PrivateKeys;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +38,7 @@ public record ServerKey(CopyDirectory directory, NodeName node) {
                     Pem.encode(CertificateWriter.plain(node, keys)) + Pem.encode(keys.getPrivate());
             directory.replace(file(), text.getBytes(US_ASCII), "rw-------");
         } catch (GeneralSecurityException e) {
-            throw new PhrasedIOException(Phrase.of("storage.no-server-key", e), e);
+            throw new PhrasedIOException("storage.no-server-key", e);
         }
     }
 }

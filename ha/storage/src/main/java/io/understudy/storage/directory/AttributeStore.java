@@ -57,8 +57,7 @@ final class AttributeStore {
                 bytes += name.length() + value.length();
             }
             if (bytes > ExtendedAttributes.MOST_BYTES) {
-                throw new PhrasedIOException(
-                        Phrase.of("heard.files-attributes-too-large", display(path)));
+                throw new PhrasedIOException("heard.files-attributes-too-large", display(path));
             }
         }
         return ExtendedAttributes.of(values);

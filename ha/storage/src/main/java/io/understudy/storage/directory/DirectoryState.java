@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.understudy.os.files.DurableFile;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.ShellWord;
 import java.io.IOException;
@@ -60,8 +59,7 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     /** Fails unless the marker exists. */
     void requireMarker() throws IOException {
         if (!Files.isDirectory(marker(), NOFOLLOW_LINKS)) {
-            throw new PhrasedIOException(
-                    Phrase.of("heard.files-no-marker", ShellWord.of(root), MARKER));
+            throw new PhrasedIOException("heard.files-no-marker", ShellWord.of(root), MARKER);
         }
     }
 
@@ -79,7 +77,7 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
                 DurableFile.makeDirectories(root);
             }
             if (!Files.isDirectory(root)) {
-                throw new PhrasedIOException(Phrase.of("heard.files-no-directory", root));
+                throw new PhrasedIOException("heard.files-no-directory", root);
             }
             DurableFile.makeDirectories(marker());
         }

@@ -3,7 +3,6 @@ package io.understudy.storage.directory;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.cluster.tls.NativeCrypto;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -102,7 +101,7 @@ final class ExtendedAttributes {
             int length = in.readInt();
             total += name.length() + (long) length;
             if (length < 0 || total > MOST_BYTES) {
-                throw new PhrasedIOException(Phrase.of("files.attributes-too-large"));
+                throw new PhrasedIOException("files.attributes-too-large");
             }
             byte[] value = new byte[length];
             in.readFully(value);

@@ -1,7 +1,6 @@
 package io.understudy.storage.directory;
 
 import io.understudy.cluster.peer.PeerChannel;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -246,7 +245,7 @@ final class FileConnection implements Closeable {
     /** Records that work goes on, and ends that work if the connection was closed. */
     void progress() throws IOException {
         if (closed) {
-            throw new PhrasedIOException(Phrase.of("files.connection-closed"));
+            throw new PhrasedIOException("files.connection-closed");
         }
         lastProgress = nanos.getAsLong();
     }

@@ -48,7 +48,7 @@ final class FileReceiver {
     void serve(Handshake handshake, FileConnection incoming) throws IOException {
         replaceConnection(incoming);
         if (!tryLock(directory.indexLock())) {
-            throw new PhrasedIOException(Phrase.of("files.round-not-ended", directory.path()));
+            throw new PhrasedIOException("files.round-not-ended", directory.path());
         }
         try {
             directory.state().open();
@@ -99,7 +99,7 @@ final class FileReceiver {
     /** The previous connection may be dead without this node knowing. */
     private synchronized void replaceConnection(FileConnection incoming) throws IOException {
         if (stopped) {
-            throw new PhrasedIOException(Phrase.of("files.not-standby"));
+            throw new PhrasedIOException("files.not-standby");
         }
         if (connection != null) {
             connection.close();
@@ -118,7 +118,7 @@ final class FileReceiver {
     /** After {@link #stop}: waits for the change in progress, which is the last. */
     void awaitStopped() throws IOException {
         if (!tryLock(writeLock)) {
-            throw new PhrasedIOException(Phrase.of("files.write-hangs", directory.path()));
+            throw new PhrasedIOException("files.write-hangs", directory.path());
         }
         writeLock.unlock();
     }

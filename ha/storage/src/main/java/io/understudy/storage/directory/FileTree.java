@@ -5,7 +5,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.understudy.storage.directory.FileEntry.Attributes;
 import io.understudy.storage.directory.FileEntry.Stamp;
 import io.understudy.storage.directory.FileEntry.Type;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -204,7 +203,7 @@ final class FileTree {
             }
         } catch (UserPrincipalNotFoundException e) {
             throw new PhrasedIOException(
-                    Phrase.of("heard.files-no-account", display(entry.path()), e.getName()));
+                    "heard.files-no-account", display(entry.path()), e.getName());
         }
     }
 
@@ -220,6 +219,6 @@ final class FileTree {
             return secure;
         }
         stream.close();
-        throw new PhrasedIOException(Phrase.of("files.no-openat", directory));
+        throw new PhrasedIOException("files.no-openat", directory);
     }
 }

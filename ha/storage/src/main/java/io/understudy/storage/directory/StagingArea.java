@@ -6,7 +6,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.threads.Threads;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -106,8 +105,7 @@ final class StagingArea implements Closeable {
             return Optional.empty();
         }
         if (!expected.equals(actual)) {
-            throw new PhrasedIOException(
-                    Phrase.of("files.wrong-checksum", tree.display(entry.path())));
+            throw new PhrasedIOException("files.wrong-checksum", tree.display(entry.path()));
         }
         return Optional.of(new Staged(entry.withContent(actual, entry.checkedMillis()), path));
     }
@@ -129,11 +127,10 @@ final class StagingArea implements Closeable {
     void requireRoom(String path, long bytes) throws IOException {
         if (bytes + RESERVE_BYTES > store.getUsableSpace()) {
             throw new PhrasedIOException(
-                    Phrase.of(
-                            "heard.files-no-space",
-                            tree.display(path),
-                            RESERVE_BYTES >> 20,
-                            tree.display(RemovedFiles.DELETED)));
+                    "heard.files-no-space",
+                    tree.display(path),
+                    RESERVE_BYTES >> 20,
+                    tree.display(RemovedFiles.DELETED));
         }
     }
 

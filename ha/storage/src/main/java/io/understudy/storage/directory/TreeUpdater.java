@@ -5,7 +5,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.understudy.os.files.DurableFile;
 import io.understudy.storage.directory.FileEntry.Type;
 import io.understudy.storage.directory.StagingArea.Staged;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -323,7 +322,7 @@ final class TreeUpdater implements Closeable {
 
     /** Ends the connection; the full round of the next one repairs the difference. */
     private IOException changedHere(String path) {
-        return new PhrasedIOException(Phrase.of("heard.files-changed-here", tree.display(path)));
+        return new PhrasedIOException("heard.files-changed-here", tree.display(path));
     }
 
     @Override

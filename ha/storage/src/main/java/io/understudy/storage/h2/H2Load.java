@@ -1,5 +1,6 @@
 package io.understudy.storage.h2;
 
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.snapshot.Access;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
@@ -83,12 +84,7 @@ final class H2Load implements LoadingDump {
 
     @Override
     public void close() {
-        try {
-            content.close();
-        } catch (IOException e) {
-            System.getLogger(H2Load.class.getName())
-                    .log(System.Logger.Level.DEBUG, "closing " + script, e);
-        }
+        ResourceStack.closeQuietly(content);
         scratch.close();
     }
 

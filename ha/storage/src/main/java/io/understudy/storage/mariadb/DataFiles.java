@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Understudy's own files in a MariaDB data directory. They move with the data. */
 record DataFiles(CopyDirectory directory) {
@@ -103,11 +102,10 @@ record DataFiles(CopyDirectory directory) {
 
     /** Returns the numbered files of a log, the oldest first. */
     List<Path> logs(String name) throws IOException {
-        try (Stream<Path> files = Files.list(directory.data())) {
-            return files.filter(file -> file.getFileName().toString().matches(name + "\\.\\d+"))
-                    .sorted(Comparator.comparingLong(file -> number(file.toString())))
-                    .toList();
-        }
+        return DurableFile.list(directory.data()).stream()
+                .filter(file -> file.getFileName().toString().matches(name + "\\.\\d+"))
+                .sorted(Comparator.comparingLong(file -> number(file.toString())))
+                .toList();
     }
 
     static long number(String logFile) {
@@ -156,24 +154,25 @@ record DataFiles(CopyDirectory directory) {
         Files.setPosixFilePermissions(saved, PosixFilePermissions.fromString("rwx------"));
         Path last = logs.get(logs.size() - 1);
         Files.copy(last, saved.resolve(CopyDirectory.stamp() + "-" + last.getFileName()));
-        try (Stream<Path> all = Files.list(saved)) {
-            for (Path old : all.sorted(Comparator.reverseOrder()).skip(SAVED_BINLOGS).toList()) {
-                Files.delete(old);
-            }
+        for (Path old :
+                DurableFile.list(saved).stream()
+                        .sorted(Comparator.reverseOrder())
+                        .skip(SAVED_BINLOGS)
+                        .toList()) {
+            Files.delete(old);
         }
     }
 
     /** Deletes the logs and records of a server that was shut down cleanly. */
     void removeAll() throws IOException {
-        try (Stream<Path> files = Files.list(directory.data())) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String name = file.getFileName().toString();
-                if (name.startsWith("understudy-")
-                        || name.equals(PRIMARY)
-                        || name.equals(DIVERGED)
-                        || name.equals(FORMER_PRIMARY)) {
-                    Files.delete(file);
-                }
+        for (Path file :
+                DurableFile.list(directory.data()).stream().filter(Files::isRegularFile).toList()) {
+            String name = file.getFileName().toString();
+            if (name.startsWith("understudy-")
+                    || name.equals(PRIMARY)
+                    || name.equals(DIVERGED)
+                    || name.equals(FORMER_PRIMARY)) {
+                Files.delete(file);
             }
         }
     }

@@ -101,7 +101,7 @@ final class FollowCommand {
                 followAsIs(epoch, upstream, awaitPrimary(upstream, limit), limit);
         if (again.isPresent()) {
             throw new DatabaseException(
-                    Phrase.of("storage.not-following-after-rebuild", place, again.get().reason()));
+                    "storage.not-following-after-rebuild", place, again.get().reason());
         }
         followedIn = Optional.of(epoch);
         directory.prune();
@@ -124,12 +124,11 @@ final class FollowCommand {
                 && seededAt.isPresent()
                 && System.nanoTime() - seededAt.getAsLong() < RESEED_PAUSE.toNanos()) {
             throw new DatabaseException(
-                    Phrase.of(
-                            "storage.just-rebuilt",
-                            place,
-                            obstacle.reason(),
-                            server.log(),
-                            RESEED_PAUSE.toMinutes()));
+                    "storage.just-rebuilt",
+                    place,
+                    obstacle.reason(),
+                    server.log(),
+                    RESEED_PAUSE.toMinutes());
         }
     }
 
@@ -158,13 +157,12 @@ final class FollowCommand {
             }
         }
         throw new DatabaseException(
-                Phrase.of(
-                        "storage.cannot-follow",
-                        place,
-                        upstream.node(),
-                        String.join(" or ", upstream.hosts()),
-                        upstream.port(),
-                        why));
+                "storage.cannot-follow",
+                place,
+                upstream.node(),
+                String.join(" or ", upstream.hosts()),
+                upstream.port(),
+                why);
     }
 
     private Optional<Obstacle> followAsIs(
@@ -257,12 +255,11 @@ final class FollowCommand {
                 moved = System.nanoTime();
             } else if (System.nanoTime() - moved > limit.toNanos()) {
                 throw new DatabaseException(
-                        Phrase.of(
-                                "heard.not-following",
-                                place,
-                                limit.toMillis(),
-                                status.error(),
-                                server.log()));
+                        "heard.not-following",
+                        place,
+                        limit.toMillis(),
+                        status.error(),
+                        server.log());
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }

@@ -3,7 +3,6 @@ package io.understudy.storage.mariadb;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.Inspection;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,7 +85,7 @@ public final class MariaDbInspection {
         if (!version.find()
                 || Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2))
                         < OLDEST) {
-            throw new PhrasedIOException(Phrase.of("adopt.version", said, "MariaDB 10.6+"));
+            throw new PhrasedIOException("adopt.version", said, "MariaDB 10.6+");
         }
         String series = version.group(1) + "." + version.group(2);
         found.version(series + "." + version.group(3), series);
@@ -144,7 +143,7 @@ public final class MariaDbInspection {
         String[] server = query("SELECT @@datadir, @@port").get(0).split("\t");
         if (!Files.isSameFile(Path.of(server[0]), found.layout().data())
                 || !List.of("0", Integer.toString(port)).contains(server[1])) {
-            throw new PhrasedIOException(Phrase.of("adopt.other-server", server[1], server[0]));
+            throw new PhrasedIOException("adopt.other-server", server[1], server[0]);
         }
         if (!query("SHOW ALL SLAVES STATUS").isEmpty()) {
             found.problem("adopt.replicated", "SHOW ALL SLAVES STATUS");
@@ -174,8 +173,7 @@ public final class MariaDbInspection {
                         command, Map.of("HOME", System.getProperty("user.home")), Optional.empty());
         if (!result.succeeded()) {
             throw new PhrasedIOException(
-                    Phrase.of(
-                            "adopt.no-mariadb", result.timedOut() ? "timeout" : result.lastLine()));
+                    "adopt.no-mariadb", result.timedOut() ? "timeout" : result.lastLine());
         }
         // Clients from 11.4 on warn about TLS at a login without a password.
         return result.output().lines().filter(line -> !line.startsWith("WARNING: option")).toList();

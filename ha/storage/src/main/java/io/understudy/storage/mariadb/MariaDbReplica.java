@@ -294,7 +294,7 @@ public final class MariaDbReplica implements Replica {
                                 work.run();
                             }
                         } catch (IOException | SQLException e) {
-                            throw new DatabaseException(Phrase.of("storage.failed", place, e), e);
+                            throw new DatabaseException("storage.failed", place, e);
                         }
                     });
         } catch (DatabaseException e) {
@@ -364,7 +364,7 @@ public final class MariaDbReplica implements Replica {
 
     private void requirePrimary() throws DatabaseException {
         if (role != DatabaseRole.PRIMARY || !server.isRunning()) {
-            throw new DatabaseException(Phrase.of("storage.not-primary", place));
+            throw new DatabaseException("storage.not-primary", place);
         }
     }
 

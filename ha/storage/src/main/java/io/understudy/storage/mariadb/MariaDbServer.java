@@ -95,7 +95,7 @@ final class MariaDbServer {
         host.takeOver();
         kill();
         if (!CopyProcesses.serversIn(host.layout().data()).isEmpty()) {
-            throw new DatabaseException(Phrase.of("storage.killed-server-hangs", place));
+            throw new DatabaseException("storage.killed-server-hangs", place);
         }
         long deadline = System.nanoTime() + limit.toNanos();
         String program = host.layout().program("mariadbd").toString();
@@ -196,8 +196,7 @@ final class MariaDbServer {
         long deadline = System.nanoTime() + KILL_LIMIT.toNanos();
         for (List<ProcessId> left = processes(); ProcessTree.canAct(left); left = processes()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new DatabaseException(
-                        Phrase.of("storage.cannot-kill", place, left.get(0).pid()));
+                throw new DatabaseException("storage.cannot-kill", place, left.get(0).pid());
             }
             for (ProcessId process : left) {
                 ProcessTree.kill(process);
@@ -209,7 +208,7 @@ final class MariaDbServer {
         try {
             return new CopyProcesses(host.directory()).all();
         } catch (IOException e) {
-            throw new DatabaseException(Phrase.of("storage.processes-unknown", place, e), e);
+            throw new DatabaseException("storage.processes-unknown", place, e);
         }
     }
 

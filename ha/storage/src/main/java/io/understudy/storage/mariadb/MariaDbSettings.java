@@ -3,6 +3,7 @@ package io.understudy.storage.mariadb;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.understudy.os.io.Digests;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.data.CopyDirectory;
@@ -12,8 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -240,10 +239,6 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
     }
 
     private static byte[] digest(String algorithm, byte[] input) {
-        try {
-            return MessageDigest.getInstance(algorithm).digest(input);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has " + algorithm, e);
-        }
+        return Digests.of(algorithm).digest(input);
     }
 }

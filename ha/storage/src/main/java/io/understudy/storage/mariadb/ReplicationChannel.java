@@ -177,8 +177,7 @@ record ReplicationChannel(
                 if (Applier.isWorking(own, System.nanoTime() - moved)) {
                     worked = System.nanoTime();
                 } else if (applied().equals(last)) {
-                    throw new DatabaseException(
-                            Phrase.of("heard.mariadb-not-applied", place, "timeout"));
+                    throw new DatabaseException("heard.mariadb-not-applied", place, "timeout");
                 }
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

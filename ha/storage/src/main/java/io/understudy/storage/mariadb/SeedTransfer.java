@@ -11,7 +11,6 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.SeedSource;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -29,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * Copies a running primary with mariadb-backup. The stream has a header, the site's configuration
@@ -96,8 +94,7 @@ final class SeedTransfer {
         try {
             pump(backup, out);
             if (backup.waitFor() != 0) {
-                throw new PhrasedIOException(
-                        Phrase.of("storage.mariadb-backup-failed", server.lastError()));
+                throw new PhrasedIOException("storage.mariadb-backup-failed", server.lastError());
             }
             out.writeInt(0);
             out.flush();
@@ -115,14 +112,13 @@ final class SeedTransfer {
     }
 
     private void sendVersionFiles(DataOutputStream out) throws IOException {
-        try (Stream<Path> all = Files.list(directory.data())) {
-            for (Path file :
-                    all.filter(one -> one.getFileName().toString().matches(VERSION_FILES))
-                            .toList()) {
-                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                    out.writeUTF(file.getFileName().toString());
-                    out.writeUTF(Files.readString(file));
-                }
+        for (Path file :
+                DurableFile.list(directory.data()).stream()
+                        .filter(one -> one.getFileName().toString().matches(VERSION_FILES))
+                        .toList()) {
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                out.writeUTF(file.getFileName().toString());
+                out.writeUTF(Files.readString(file));
             }
         }
         out.writeUTF("");
@@ -145,7 +141,7 @@ final class SeedTransfer {
                 lastData = System.nanoTime();
             } else if (now - lastData > MAX_SILENCE.toNanos()) {
                 throw new PhrasedIOException(
-                        Phrase.of("storage.mariadb-backup-stalled", MAX_SILENCE.toMinutes()));
+                        "storage.mariadb-backup-stalled", MAX_SILENCE.toMinutes());
             } else if (now - lastSent > TimeUnit.SECONDS.toNanos(1)) {
                 out.writeInt(KEEPALIVE);
                 out.flush();
@@ -168,7 +164,7 @@ final class SeedTransfer {
             receiving = Optional.of(stream);
             DataInputStream in = new DataInputStream(stream);
             if (!in.readUTF().equals(FORMAT)) {
-                throw new PhrasedIOException(Phrase.of("storage.not-mariadb"));
+                throw new PhrasedIOException("storage.not-mariadb");
             }
             id = in.readUTF();
             long total = in.readLong();
@@ -186,7 +182,7 @@ final class SeedTransfer {
                                     "--target-dir=" + incoming)));
         } catch (IOException e) {
             DurableFile.removeTree(incoming);
-            throw new DatabaseException(Phrase.of("storage.not-copied-from-primary", place, e), e);
+            throw new DatabaseException("storage.not-copied-from-primary", place, e);
         } finally {
             receiving = Optional.empty();
         }
@@ -207,11 +203,10 @@ final class SeedTransfer {
             directory.dropExpendable(0);
             SplitCopies.setAsideMarked(directory.root().getParent());
             throw new PhrasedIOException(
-                    Phrase.of(
-                            "storage.no-space-drop",
-                            CopyDirectory.spaceFor(total) / 1_000_000,
-                            incoming.getParent(),
-                            usable / 1_000_000));
+                    "storage.no-space-drop",
+                    CopyDirectory.spaceFor(total) / 1_000_000,
+                    incoming.getParent(),
+                    usable / 1_000_000);
         }
     }
 
@@ -225,7 +220,7 @@ final class SeedTransfer {
                 long done = 0;
                 for (int length = in.readInt(); length != 0; length = in.readInt()) {
                     if (length > CHUNK || length < KEEPALIVE) {
-                        throw new PhrasedIOException(Phrase.of("storage.stream-damaged"));
+                        throw new PhrasedIOException("storage.stream-damaged");
                     }
                     int bytes = Math.max(0, length);
                     in.readFully(buffer, 0, bytes);
@@ -267,7 +262,7 @@ final class SeedTransfer {
                 }
             }
         }
-        throw new PhrasedIOException(Phrase.of("storage.no-gtid"));
+        throw new PhrasedIOException("storage.no-gtid");
     }
 
     private String program(String name) {

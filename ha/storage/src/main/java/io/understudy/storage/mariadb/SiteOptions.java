@@ -2,7 +2,6 @@ package io.understudy.storage.mariadb;
 
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.adoption.ServerLayout;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -71,7 +70,7 @@ record SiteOptions(Map<String, String> values, List<Path> files, Optional<Path> 
 
         void read(Path file, int depth) throws IOException {
             if (depth > MAX_DEPTH) {
-                throw new PhrasedIOException(Phrase.of("storage.includes-itself", file));
+                throw new PhrasedIOException("storage.includes-itself", file);
             }
             String text = source.read(file);
             files.add(file);

@@ -1,6 +1,5 @@
 package io.understudy.storage.postgresql;
 
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,12 +40,12 @@ record ControlFile(
         Path file = data.resolve("global").resolve("pg_control");
         byte[] bytes = Files.readAllBytes(file);
         if (bytes.length < 296) {
-            throw new PhrasedIOException(Phrase.of("storage.file-too-short", file));
+            throw new PhrasedIOException("storage.file-too-short", file);
         }
         ByteBuffer control = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
         int version = control.getInt(8);
         if (version < OLDEST || version > NEWEST) {
-            throw new PhrasedIOException(Phrase.of("storage.unknown-version", file, version));
+            throw new PhrasedIOException("storage.unknown-version", file, version);
         }
         LogPosition checkpoint = new LogPosition(control.getLong(32));
         int timeline = control.getInt(48);

@@ -110,7 +110,7 @@ record Following(
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         throw new DatabaseException(
-                Phrase.of("heard.not-following", place, limit.toMillis(), trouble, place.log()));
+                "heard.not-following", place, limit.toMillis(), trouble, place.log());
     }
 
     /** A receiver says "streaming" from its start on, also while the primary turns it away. */

@@ -63,7 +63,7 @@ record NewDatabase(
         try {
             new SingleUser(binaries, server::run, true).run(fresh, "postgres", statements(), limit);
         } catch (DatabaseException e) {
-            throw new DatabaseException(Phrase.of("storage.roles-not-made", place, e), e);
+            throw new DatabaseException("storage.roles-not-made", place, e);
         }
     }
 

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** What an adopted PostgreSQL needs beyond the bundled one. */
 record PostgresAdoption(DatabasePlace place, AdoptedServer host, SiteConfiguration configuration) {
@@ -85,11 +84,9 @@ record PostgresAdoption(DatabasePlace place, AdoptedServer host, SiteConfigurati
                 () -> {
 
                     // A forgotten slot would fill the disk with WAL.
-                    try (Stream<Path> slots = Files.list(data().resolve("pg_replslot"))) {
-                        for (Path slot : slots.toList()) {
-                            if (slot.getFileName().toString().startsWith("understudy_")) {
-                                DurableFile.removeTree(slot);
-                            }
+                    for (Path slot : DurableFile.list(data().resolve("pg_replslot"))) {
+                        if (slot.getFileName().toString().startsWith("understudy_")) {
+                            DurableFile.removeTree(slot);
                         }
                     }
                     run(server, List.of(dropRoles()));

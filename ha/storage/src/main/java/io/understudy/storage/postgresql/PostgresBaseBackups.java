@@ -7,7 +7,6 @@ import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
-import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -54,12 +53,12 @@ record PostgresBaseBackups(
     @Override
     public void copy(OutputStream out) throws DatabaseException, InterruptedException {
         if (!primary.getAsBoolean()) {
-            throw new DatabaseException(Phrase.of("storage.not-primary-to-copy", place));
+            throw new DatabaseException("storage.not-primary-to-copy", place);
         }
         try (Connection connection = own.open(CONNECT)) {
             writer(out).writeAlone(connection);
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(Phrase.of("storage.not-copied", place, e), e);
+            throw new DatabaseException("storage.not-copied", place, e);
         }
     }
 
@@ -68,7 +67,7 @@ record PostgresBaseBackups(
         try {
             return UnloggedTables.find(own);
         } catch (SQLException e) {
-            throw new DatabaseException(Phrase.of("storage.no-answer", place, e), e);
+            throw new DatabaseException("storage.no-answer", place, e);
         }
     }
 
@@ -91,7 +90,7 @@ record PostgresBaseBackups(
             new StartByHand(place, directory, new PostgresSettings(place, directory), binaries)
                     .write();
         } catch (IOException | DatabaseException e) {
-            throw new DatabaseException(Phrase.of("storage.copy-unusable", place, e), e);
+            throw new DatabaseException("storage.copy-unusable", place, e);
         }
     }
 }

@@ -4,7 +4,6 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Command;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.snapshot.ClientPrograms;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -83,7 +82,7 @@ public record PostgresBinaries(Path directory) {
             }
             return new PostgresBinaries(directory);
         } catch (IOException e) {
-            throw new DatabaseException(Phrase.of("storage.cannot-unpack", cache, e), e);
+            throw new DatabaseException("storage.cannot-unpack", cache, e);
         }
     }
 
@@ -223,7 +222,7 @@ public record PostgresBinaries(Path directory) {
         InputStream archive = jars.getResourceAsStream(ARCHIVE);
         if (archive == null) {
             throw new PhrasedIOException(
-                    Phrase.of("storage.no-bundled", ARCHIVE, System.getProperty("os.arch")));
+                    "storage.no-bundled", ARCHIVE, System.getProperty("os.arch"));
         }
         return archive;
     }

@@ -1,10 +1,10 @@
 package io.understudy.storage.postgresql;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.adoption.Inspection;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Checks a site's PostgreSQL before its adoption, with the site's own psql. */
 public final class PostgresInspection {
@@ -76,21 +75,16 @@ public final class PostgresInspection {
         String postgres = found.program("postgres");
         Path programs = found.layout().programs();
         if (!programs.endsWith("bin")) {
-            throw new PhrasedIOException(
-                    Phrase.of("adopt.no-program", programs.resolve("bin/postgres")));
+            throw new PhrasedIOException("adopt.no-program", programs.resolve("bin/postgres"));
         }
         String version =
                 new PostgresBinaries(programs.getParent())
                         .version()
-                        .orElseThrow(
-                                () ->
-                                        new PhrasedIOException(
-                                                Phrase.of("storage.no-version", programs)));
+                        .orElseThrow(() -> new PhrasedIOException("storage.no-version", programs));
         int major = Integer.parseInt(version.replaceFirst("\\..*", ""));
         found.version(version, Integer.toString(major));
         if (major < OLDEST || major > NEWEST) {
-            throw new PhrasedIOException(
-                    Phrase.of("adopt.version", version, OLDEST + " - " + NEWEST));
+            throw new PhrasedIOException("adopt.version", version, OLDEST + " - " + NEWEST);
         }
         String libc = found.run(List.of("getconf", "GNU_LIBC_VERSION"), Map.of()).lastLine();
         Matcher icu =
@@ -119,13 +113,12 @@ public final class PostgresInspection {
 
     private void checkFiles() throws IOException {
         Path data = found.layout().data();
-        try (Stream<Path> entries = Files.list(data)) {
-            found.problemWith(
-                    "adopt.links",
-                    entries.filter(one -> Files.isSymbolicLink(one) && !one.endsWith("pg_wal"))
-                            .map(Path::toString)
-                            .toList());
-        }
+        found.problemWith(
+                "adopt.links",
+                DurableFile.list(data).stream()
+                        .filter(one -> Files.isSymbolicLink(one) && !one.endsWith("pg_wal"))
+                        .map(Path::toString)
+                        .toList());
         if (Files.isSymbolicLink(data.resolve("pg_wal"))) {
             found.warning("heard.check-wal-link");
         }
@@ -153,7 +146,7 @@ public final class PostgresInspection {
     private void checkServer() throws IOException, InterruptedException {
         String data = query("postgres", "SHOW data_directory").get(0);
         if (!Files.isSameFile(Path.of(data), found.layout().data())) {
-            throw new PhrasedIOException(Phrase.of("adopt.other-server", port, data));
+            throw new PhrasedIOException("adopt.other-server", port, data);
         }
         String replicated =
                 """
@@ -220,7 +213,7 @@ public final class PostgresInspection {
                 found.run(List.of(found.program("psql"), "-XwAt", "-c", sql), environment);
         if (!result.succeeded()) {
             String said = result.output().lines().findFirst().orElse("timeout");
-            throw new PhrasedIOException(Phrase.of("adopt.no-psql", port, said));
+            throw new PhrasedIOException("adopt.no-psql", port, said);
         }
         return result.output().lines().toList();
     }

@@ -131,7 +131,7 @@ public final class PostgresReplica implements Replica {
         try {
             account = Account.unprivileged();
         } catch (IOException e) {
-            throw new DatabaseException(Phrase.of("storage.failed", place, e), e);
+            throw new DatabaseException("storage.failed", place, e);
         }
         this.directory =
                 adoption.map(one -> one.host().directory())
@@ -328,8 +328,7 @@ public final class PostgresReplica implements Replica {
                 false,
                 deadline -> {
                     if (!isRunningPrimary()) {
-                        throw new DatabaseException(
-                                Phrase.of("storage.not-primary-to-change", place));
+                        throw new DatabaseException("storage.not-primary-to-change", place);
                     }
                     if (mode == ReplicationMode.ASYNCHRONOUS) {
                         replication.set(mode, CommandGate.left(deadline));
@@ -352,7 +351,7 @@ public final class PostgresReplica implements Replica {
             replication.partnerChanged();
             primaryCommand.letGoOfFormer();
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(Phrase.of("storage.peer-not-known", place, e), e);
+            throw new DatabaseException("storage.peer-not-known", place, e);
         }
     }
 
@@ -378,7 +377,7 @@ public final class PostgresReplica implements Replica {
                 replication.pathsChanged(lost);
             }
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(Phrase.of("storage.path-not-changed", place, e), e);
+            throw new DatabaseException("storage.path-not-changed", place, e);
         }
     }
 
@@ -402,7 +401,7 @@ public final class PostgresReplica implements Replica {
         try {
             new StartByHand(place, directory, settings, binaries).write();
         } catch (IOException e) {
-            throw new DatabaseException(Phrase.of("storage.no-note", place, e), e);
+            throw new DatabaseException("storage.no-note", place, e);
         }
     }
 
@@ -439,7 +438,7 @@ public final class PostgresReplica implements Replica {
     public void seed(Epoch epoch, OutputStream out) throws DatabaseException, InterruptedException {
         gate.requireCurrent(epoch);
         if (role != DatabaseRole.PRIMARY) {
-            throw new DatabaseException(Phrase.of("storage.not-primary-to-copy", place));
+            throw new DatabaseException("storage.not-primary-to-copy", place);
         }
         seeding.write(out);
     }

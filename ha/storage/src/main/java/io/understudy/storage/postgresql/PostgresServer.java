@@ -310,8 +310,7 @@ final class PostgresServer {
         List<ProcessId> left = processes();
         while (ProcessTree.canAct(left)) {
             if (System.nanoTime() - deadline > 0) {
-                throw new DatabaseException(
-                        Phrase.of("storage.cannot-kill", place, left.get(0).pid()));
+                throw new DatabaseException("storage.cannot-kill", place, left.get(0).pid());
             }
             for (ProcessId process : left) {
                 ProcessTree.kill(process);
@@ -338,7 +337,7 @@ final class PostgresServer {
         try {
             return processes.all();
         } catch (IOException e) {
-            throw new DatabaseException(Phrase.of("storage.processes-unknown", place, e), e);
+            throw new DatabaseException("storage.processes-unknown", place, e);
         }
     }
 
@@ -376,8 +375,7 @@ final class PostgresServer {
     void syncToDisk(Path path) throws DatabaseException, IOException, InterruptedException {
         CommandResult synced = run(List.of("sync", "-f", path.toString()), "", SYNC);
         if (!synced.succeeded()) {
-            throw new DatabaseException(
-                    Phrase.of("storage.copy-not-synced", place, synced.lastLine()));
+            throw new DatabaseException("storage.copy-not-synced", place, synced.lastLine());
         }
     }
 
@@ -398,7 +396,7 @@ final class PostgresServer {
         try {
             process.signal(signal);
         } catch (IOException e) {
-            throw new DatabaseException(Phrase.of("storage.failed", place, e), e);
+            throw new DatabaseException("storage.failed", place, e);
         }
     }
 
@@ -453,8 +451,7 @@ final class PostgresServer {
         long pid = former.get();
         Optional<ProcessId> holder = ProcessId.of(pid);
         if (holder.isPresent() && processes.has(pid)) {
-            throw new DatabaseException(
-                    Phrase.of("storage.still-held", place, pid, directory.data()));
+            throw new DatabaseException("storage.still-held", place, pid, directory.data());
         }
         PostmasterFile.delete(directory.data());
     }
@@ -466,8 +463,7 @@ final class PostgresServer {
     void requireNoneDoomed() throws DatabaseException, IOException {
         List<ProcessId> left = processes.all().stream().filter(ProcessId::isDoomed).toList();
         if (!left.isEmpty()) {
-            throw new DatabaseException(
-                    Phrase.of("storage.killed-process-hangs", place, left.get(0).pid()));
+            throw new DatabaseException("storage.killed-process-hangs", place, left.get(0).pid());
         }
     }
 }

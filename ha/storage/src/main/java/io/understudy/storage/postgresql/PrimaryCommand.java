@@ -240,8 +240,7 @@ final class PrimaryCommand {
                 throw server.ended(Phrase.of("storage.ended-in-promotion"));
             }
             if (replay.hasPassed(this::replayed)) {
-                throw new DatabaseException(
-                        Phrase.of("storage.promotion-late", place, place.log()));
+                throw new DatabaseException("storage.promotion-late", place, place.log());
             }
             TimeUnit.MILLISECONDS.sleep(3);
         }

@@ -4,7 +4,6 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -105,7 +104,7 @@ record RolePasswords(
                         limit);
         if (!done.succeeded()) {
             throw new DatabaseException(
-                    Phrase.of("storage.passwords-not-set", place, done.lastLine(), place.log()));
+                    "storage.passwords-not-set", place, done.lastLine(), place.log());
         }
     }
 }

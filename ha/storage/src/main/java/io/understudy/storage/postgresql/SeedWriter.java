@@ -2,7 +2,7 @@ package io.understudy.storage.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.understudy.text.Phrase;
+import io.understudy.os.files.DurableFile;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -147,7 +147,7 @@ final class SeedWriter {
     private static String firstLog(String label) throws IOException {
         Matcher matcher = FIRST_LOG.matcher(label);
         if (!matcher.find()) {
-            throw new PhrasedIOException(Phrase.of("storage.no-log-start"));
+            throw new PhrasedIOException("storage.no-log-start");
         }
         return matcher.group(1);
     }
@@ -156,9 +156,11 @@ final class SeedWriter {
     private void log(String first, String last) throws IOException {
         Path log = data.resolve("pg_wal");
         List<String> names;
-        try (Stream<Path> all = Files.list(log)) {
-            names = all.map(path -> path.getFileName().toString()).sorted().toList();
-        }
+        names =
+                DurableFile.list(log).stream()
+                        .map(path -> path.getFileName().toString())
+                        .sorted()
+                        .toList();
         for (String name : names) {
             boolean needed = name.compareTo(first) >= 0 && name.compareTo(last) <= 0;
             if (name.endsWith(".history") || name.matches(LOG_FILE) && needed) {
@@ -170,7 +172,7 @@ final class SeedWriter {
     private void requireNoTablespaces() throws IOException {
         try (Stream<Path> spaces = Files.list(data.resolve("pg_tblspc"))) {
             if (spaces.findAny().isPresent()) {
-                throw new PhrasedIOException(Phrase.of("storage.tablespaces"));
+                throw new PhrasedIOException("storage.tablespaces");
             }
         }
     }
@@ -265,7 +267,7 @@ final class SeedWriter {
         int read = content.readNBytes(buffer, 0, buffer.length);
         while (read > 0) {
             if (!wanted.getAsBoolean()) {
-                throw new PhrasedIOException(Phrase.of("storage.asked-again"));
+                throw new PhrasedIOException("storage.asked-again");
             }
             out.writeInt(read);
             out.write(buffer, 0, read);

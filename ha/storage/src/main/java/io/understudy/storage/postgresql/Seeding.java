@@ -3,7 +3,6 @@ package io.understudy.storage.postgresql;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.sql.Connection;
@@ -41,16 +40,14 @@ final class Seeding {
     void write(OutputStream out) throws DatabaseException, InterruptedException {
         long request = requests.incrementAndGet();
         if (!seeding.tryLock(ANSWER.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new DatabaseException(Phrase.of("storage.still-copying", place));
+            throw new DatabaseException("storage.still-copying", place);
         }
         try (Connection connection = own.open(ANSWER)) {
             Slot.keep(
                     own,
                     place.peer()
                             .orElseThrow(
-                                    () ->
-                                            new DatabaseException(
-                                                    Phrase.of("storage.no-second-node", place))),
+                                    () -> new DatabaseException("storage.no-second-node", place)),
                     ANSWER);
             if (adoption.isPresent()) {
                 adoption.get().configuration().send(out);
@@ -58,7 +55,7 @@ final class Seeding {
             new SeedWriter(directory.data(), () -> request == requests.get(), out)
                     .write(connection);
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(Phrase.of("storage.not-seeded", place, e), e);
+            throw new DatabaseException("storage.not-seeded", place, e);
         } finally {
             seeding.unlock();
         }

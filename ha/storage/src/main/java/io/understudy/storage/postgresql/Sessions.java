@@ -1,5 +1,6 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
 import java.net.URLEncoder;
@@ -204,7 +205,7 @@ final class Sessions implements AutoCloseable {
         try {
             Queries.execute(connection, NEWER_LIMITS_OFF);
         } catch (SQLException e) {
-            quietly(connection);
+            ResourceStack.closeQuietly(connection);
             throw e;
         }
         return connection;
@@ -213,7 +214,7 @@ final class Sessions implements AutoCloseable {
     /** Returns whether a new connection gets any answer, even an error, within the limit. */
     boolean isAnswering(Duration limit) {
         try {
-            quietly(open(limit));
+            ResourceStack.closeQuietly(open(limit));
             return true;
         } catch (SQLException e) {
             return e instanceof PSQLException answer && answer.getServerErrorMessage() != null;
@@ -245,7 +246,7 @@ final class Sessions implements AutoCloseable {
     public void close() {
         synchronized (idle) {
             generation++;
-            idle.forEach(Sessions::quietly);
+            idle.forEach(ResourceStack::closeQuietly);
             idle.clear();
         }
     }
@@ -257,19 +258,10 @@ final class Sessions implements AutoCloseable {
                 return;
             }
         }
-        quietly(connection);
+        ResourceStack.closeQuietly(connection);
     }
 
     static String bracketed(String host) {
         return host.contains(":") ? "[" + host + "]" : host;
-    }
-
-    static void quietly(Connection connection) {
-        try {
-            connection.close();
-        } catch (SQLException e) {
-            System.getLogger(Sessions.class.getName())
-                    .log(System.Logger.Level.DEBUG, "closing a connection", e);
-        }
     }
 }

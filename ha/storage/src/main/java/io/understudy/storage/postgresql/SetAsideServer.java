@@ -7,7 +7,6 @@ import io.understudy.host.process.LogFile;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +29,7 @@ final class SetAsideServer {
         String key = "set-aside." + place.name();
         children.endLeftover(place.instance(), key);
         if (SetAsideCopies.inUse(copy)) {
-            throw new PhrasedIOException(Phrase.of("storage.server-running-in", copy));
+            throw new PhrasedIOException("storage.server-running-in", copy);
         }
         Files.deleteIfExists(copy.resolve("postmaster.pid"));
         Path log = place.log().resolveSibling("set-aside-" + place.log().getFileName());
@@ -69,10 +68,7 @@ final class SetAsideServer {
                                                 log,
                                                 directory.account()),
                                         ChildKind.BOUND))
-                .orElseThrow(
-                        () ->
-                                new PhrasedIOException(
-                                        Phrase.of("storage.does-not-start-in", copy, log)));
+                .orElseThrow(() -> new PhrasedIOException("storage.does-not-start-in", copy, log));
     }
 
     private static Path write(CopyDirectory directory, String name, String line)

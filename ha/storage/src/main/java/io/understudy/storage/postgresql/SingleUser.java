@@ -66,7 +66,7 @@ public record SingleUser(PostgresBinaries binaries, Runner runner, boolean fresh
         command.add(database);
         CommandResult done = runner.run(command, String.join("\n", statements) + "\n", limit);
         if (done.timedOut()) {
-            throw new DatabaseException(Phrase.of("storage.took-too-long", limit.toMinutes()));
+            throw new DatabaseException("storage.took-too-long", limit.toMinutes());
         }
         // Single-user mode goes on after an error and ends well.
         String errors = errors(done);

@@ -2,7 +2,6 @@ package io.understudy.storage.postgresql;
 
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.adoption.ServerLayout;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -98,7 +97,7 @@ final class SiteConfiguration {
     private void expand(Path file, int depth, StringBuilder text, List<Path> sources)
             throws IOException {
         if (depth > MAX_DEPTH) {
-            throw new PhrasedIOException(Phrase.of("storage.includes-itself", file));
+            throw new PhrasedIOException("storage.includes-itself", file);
         }
         sources.add(file);
         for (String line : files.read(file).lines().toList()) {

@@ -3,6 +3,7 @@ package io.understudy.storage.postgresql;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.process.ChildKind;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.Retention;
@@ -117,7 +118,7 @@ final class StandbyCommand {
             Verdict after = new Following(place, server, own, primary, gate).watch(limit);
             if (after.kind() != Verdict.Kind.FOLLOWS) {
                 throw new DatabaseException(
-                        Phrase.of("storage.not-following-after-rebuild", place, after.reason()));
+                        "storage.not-following-after-rebuild", place, after.reason());
             }
             follows(epoch);
             directory.prune();
@@ -161,11 +162,7 @@ final class StandbyCommand {
     void cut() {
         reading.ifPresent(
                 stream -> {
-                    try {
-                        stream.close();
-                    } catch (IOException e) {
-                        LOG.log(System.Logger.Level.DEBUG, "cutting a copying short", e);
-                    }
+                    ResourceStack.closeQuietly(stream);
                 });
     }
 
@@ -189,13 +186,12 @@ final class StandbyCommand {
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        Phrase.of(
-                                "storage.cannot-follow",
-                                place,
-                                upstream.node(),
-                                String.join(" or ", upstream.hosts()),
-                                upstream.port(),
-                                trouble));
+                        "storage.cannot-follow",
+                        place,
+                        upstream.node(),
+                        String.join(" or ", upstream.hosts()),
+                        upstream.port(),
+                        trouble);
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
@@ -212,13 +208,12 @@ final class StandbyCommand {
                 && directory.isUntried()
                 && since.compareTo(COPY_AGAIN) < 0) {
             throw new DatabaseException(
-                    Phrase.of(
-                            "storage.rebuilt-unusable",
-                            place,
-                            since.toSeconds(),
-                            verdict.reason(),
-                            place.log(),
-                            COPY_AGAIN.toMinutes()));
+                    "storage.rebuilt-unusable",
+                    place,
+                    since.toSeconds(),
+                    verdict.reason(),
+                    place.log(),
+                    COPY_AGAIN.toMinutes());
         }
     }
 
@@ -315,8 +310,7 @@ final class StandbyCommand {
                 directory.dropExpendable(0);
                 SplitCopies.setAsideMarked(directory.root().getParent());
             }
-            throw new DatabaseException(
-                    Phrase.of("storage.not-copied-from", place, upstream.node(), e), e);
+            throw new DatabaseException("storage.not-copied-from", place, upstream.node(), e);
         } finally {
             reading = Optional.empty();
         }

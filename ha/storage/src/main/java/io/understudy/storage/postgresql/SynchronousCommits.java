@@ -4,7 +4,6 @@ import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.sql.Connection;
@@ -175,7 +174,7 @@ record SynchronousCommits(
             TimeUnit.MILLISECONDS.sleep(5);
         }
         throw new DatabaseException(
-                Phrase.of("storage.standby-late", place, peer().name(), written, limit.toMillis()));
+                "storage.standby-late", place, peer().name(), written, limit.toMillis());
     }
 
     /** Returns when the standby streams and is nearly level, so that waiting for it is bearable. */
@@ -191,8 +190,7 @@ record SynchronousCommits(
                         + "'";
         while (!own.run(ANSWER, connection -> Queries.truth(connection, level))) {
             if (System.nanoTime() - deadline > 0) {
-                throw new DatabaseException(
-                        Phrase.of("storage.cannot-be-synchronous", place, peer().name()));
+                throw new DatabaseException("storage.cannot-be-synchronous", place, peer().name());
             }
             TimeUnit.MILLISECONDS.sleep(10);
         }
@@ -208,7 +206,7 @@ record SynchronousCommits(
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException(
-                        Phrase.of("storage.mode-late", place, mode, limit.toMillis(), place.log()));
+                        "storage.mode-late", place, mode, limit.toMillis(), place.log());
             }
             TimeUnit.MILLISECONDS.sleep(3);
         }
@@ -216,8 +214,7 @@ record SynchronousCommits(
 
     private Member peer() throws DatabaseException {
         return place.peer()
-                .orElseThrow(
-                        () -> new DatabaseException(Phrase.of("storage.no-second-node", place)));
+                .orElseThrow(() -> new DatabaseException("storage.no-second-node", place));
     }
 
     private static Duration left(long deadline) {

@@ -169,7 +169,7 @@ final class Upkeep {
                 waiting = names.map(found -> new Waiting(pid, found));
             }
         } catch (IOException | SQLException e) {
-            throw new DatabaseException(Phrase.of("storage.settings-not-taken", place, e), e);
+            throw new DatabaseException("storage.settings-not-taken", place, e);
         }
     }
 

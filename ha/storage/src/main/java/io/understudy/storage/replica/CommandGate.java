@@ -126,10 +126,10 @@ public final class CommandGate {
     /** To be called often inside a long command. */
     public void checkNotCut() throws DatabaseException {
         if (closed) {
-            throw new DatabaseException(Phrase.of("storage.closed", place));
+            throw new DatabaseException("storage.closed", place);
         }
         if (preempting.get() > 0) {
-            throw new DatabaseException(Phrase.of("storage.cut-short", place));
+            throw new DatabaseException("storage.cut-short", place);
         }
     }
 
@@ -148,7 +148,7 @@ public final class CommandGate {
             }
         }
         if (!mine) {
-            throw new DatabaseException(Phrase.of("storage.busy", place));
+            throw new DatabaseException("storage.busy", place);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.storage.replica;
 
+import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedException;
 
@@ -19,5 +20,10 @@ public class DatabaseException extends PhrasedException {
     /** With a message and the cause below it. */
     public DatabaseException(Phrase message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** As {@link Phrase#of}. An exception as the last argument is also the cause. */
+    public DatabaseException(String key, Object... values) {
+        this(Phrase.of(key, values), Failure.causeAmong(values));
     }
 }

@@ -33,8 +33,7 @@ public final class EpochRecord {
                             ? new Epoch(Long.parseLong(Files.readString(file).trim()))
                             : Epoch.NONE;
         } catch (IOException | IllegalArgumentException e) {
-            throw new DatabaseException(
-                    Phrase.of("storage.epoch-unreadable", file, database, e), e);
+            throw new DatabaseException("storage.epoch-unreadable", file, database, e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.storage.snapshot;
 
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.process.ProgramSearch;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.stream.Collectors;
  */
 public final class ClientProgram implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger(ClientProgram.class.getName());
     private static final int COMPLAINT_LIMIT = 64 * 1024;
     private static final long DEATH_SECONDS = 10;
 
@@ -99,11 +99,7 @@ public final class ClientProgram implements AutoCloseable {
      *     interrupted; it is killed then
      */
     public Optional<String> finish(Duration limit) throws EngineException {
-        try {
-            input().close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, name + " did not want the rest; it says why", e);
-        }
+        ResourceStack.closeQuietly(input());
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 close();

@@ -1,18 +1,14 @@
 package io.understudy.storage.snapshot;
 
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A directory for one use of a client program, for what it must find in a file. It goes with the
@@ -22,10 +18,6 @@ public final class Scratch implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Scratch.class.getName());
     private static final String PREFIX = "copying-";
-    private static final FileAttribute<Set<PosixFilePermission>> OWN_DIRECTORY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-    private static final FileAttribute<Set<PosixFilePermission>> OWN_FILE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private final Path directory;
 
@@ -43,7 +35,7 @@ public final class Scratch implements AutoCloseable {
             Files.createDirectories(parent);
             removeAbandoned(parent);
             String own = PREFIX + ProcessHandle.current().pid() + "-";
-            return new Scratch(Files.createTempDirectory(parent, own, OWN_DIRECTORY));
+            return new Scratch(Files.createTempDirectory(parent, own, PrivateFiles.NEW_DIRECTORY));
         } catch (IOException e) {
             throw unwritable(parent, e);
         }
@@ -53,7 +45,7 @@ public final class Scratch implements AutoCloseable {
     public Path secret(String name, String content) throws EngineException {
         Path file = directory.resolve(name);
         try {
-            Files.createFile(file, OWN_FILE);
+            Files.createFile(file, PrivateFiles.NEW_FILE);
             return Files.writeString(
                     file, content, StandardCharsets.UTF_8, StandardOpenOption.TRUNCATE_EXISTING);
         } catch (IOException e) {
@@ -78,9 +70,7 @@ public final class Scratch implements AutoCloseable {
     /** One at a time: copies that begin at once find the same leftovers. */
     private static synchronized void removeAbandoned(Path parent) throws IOException {
         List<Path> found;
-        try (Stream<Path> children = Files.list(parent)) {
-            found = children.filter(Scratch::abandoned).toList();
-        }
+        found = DurableFile.list(parent).stream().filter(Scratch::abandoned).toList();
         for (Path one : found) {
             DurableFile.removeTree(one);
         }

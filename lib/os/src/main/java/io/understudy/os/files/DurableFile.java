@@ -15,8 +15,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Replaces whole files so that a crash or power cut at any point leaves the old content or the new,
@@ -187,6 +189,13 @@ public final class DurableFile {
             if (parent != null) {
                 syncDirectory(parent);
             }
+        }
+    }
+
+    /** Returns the entries of a directory, sorted by name. */
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
         }
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -17,6 +18,13 @@ public final class PrivateFiles {
             PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> FILE =
             PosixFilePermissions.fromString("rw-------");
+
+    /** For a new directory that only its owner may enter. */
+    public static final FileAttribute<?> NEW_DIRECTORY =
+            PosixFilePermissions.asFileAttribute(DIRECTORY);
+
+    /** For a new file that only its owner may read. */
+    public static final FileAttribute<?> NEW_FILE = PosixFilePermissions.asFileAttribute(FILE);
 
     private PrivateFiles() {}
 
@@ -54,7 +62,7 @@ public final class PrivateFiles {
     /** Creates an empty file that only this user can read, unless the file exists. */
     public static Path file(Path file) throws IOException {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(FILE));
+            Files.createFile(file, NEW_FILE);
         }
         return file;
     }

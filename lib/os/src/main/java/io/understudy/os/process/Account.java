@@ -1,6 +1,5 @@
 package io.understudy.os.process;
 
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -49,7 +48,7 @@ public record Account(String user, String group, boolean allGroups) {
                 return Optional.of(account);
             }
         }
-        throw new PhrasedIOException(Phrase.of("no-account"));
+        throw new PhrasedIOException("no-account");
     }
 
     /** Returns whether this node runs as root. */

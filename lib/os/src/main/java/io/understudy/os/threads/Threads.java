@@ -1,5 +1,6 @@
 package io.understudy.os.threads;
 
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -118,5 +119,23 @@ public final class Threads {
             Thread.currentThread().interrupt();
         }
         throw new RejectedExecutionException("the pool is stopping");
+    }
+
+    /** Waits for a thread to end. An interrupt ends the wait, and stays set. */
+    public static void join(Thread thread, long millis) {
+        try {
+            thread.join(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** As {@link #join}, for an executor that was shut down. */
+    public static void awaitTermination(ExecutorService executor, long millis) {
+        try {
+            executor.awaitTermination(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -1,8 +1,8 @@
 package io.understudy.part.health;
 
+import io.understudy.os.io.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Identifies a key without revealing it, so that two nodes can compare theirs. */
@@ -16,12 +16,8 @@ public final class KeyFingerprint {
 
     /** Returns 16 hexadecimal digits. */
     public static String of(byte[] key) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(PURPOSE);
-            return HexFormat.of().formatHex(digest.digest(key), 0, LENGTH);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
+        MessageDigest digest = Digests.sha256();
+        digest.update(PURPOSE);
+        return HexFormat.of().formatHex(digest.digest(key), 0, LENGTH);
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.part.store;
 
+import io.understudy.os.io.ResourceStack;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -7,8 +8,6 @@ import java.sql.Statement;
 
 /** Questions that any copy of the database can answer. */
 public final class Copies {
-
-    private static final System.Logger LOG = System.getLogger(Copies.class.getName());
 
     private Copies() {}
 
@@ -26,11 +25,7 @@ public final class Copies {
     /** Closes a connection, whatever state it is in; null is none. */
     public static void close(Connection connection) {
         if (connection != null) {
-            try {
-                connection.close();
-            } catch (SQLException e) {
-                LOG.log(System.Logger.Level.DEBUG, "a connection was broken when it was closed", e);
-            }
+            ResourceStack.closeQuietly(connection);
         }
     }
 }

@@ -388,10 +388,6 @@ public final class JobWorker implements Closeable {
     @Override
     public void close() {
         closing.countDown();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(10));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, 10_000);
     }
 }

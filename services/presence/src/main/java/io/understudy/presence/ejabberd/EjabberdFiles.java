@@ -1,6 +1,8 @@
 package io.understudy.presence.ejabberd;
 
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.os.io.Digests;
 import io.understudy.os.process.Account;
 import io.understudy.os.process.ChildPrefix;
 import io.understudy.presence.settings.PresenceSettings;
@@ -15,7 +17,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -191,7 +192,7 @@ public final class EjabberdFiles {
                 sources.put(name, source.readAllBytes());
             }
         }
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         sources.values().forEach(digest::update);
         Path application = installed.descriptor();
         String stamp =
@@ -240,15 +241,7 @@ public final class EjabberdFiles {
                     settings.keyFile()
                             + " is too short for a key: fill it by 'openssl rand -base64 32'");
         }
-        return sha256().digest((purpose + " " + key).getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Digests.sha256().digest((purpose + " " + key).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /**
@@ -257,9 +250,7 @@ public final class EjabberdFiles {
     private Path home() throws IOException {
         Path home = directory.resolve("own");
         DurableFile.removeTree(home);
-        Files.createDirectory(
-                home,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectory(home, PrivateFiles.NEW_DIRECTORY);
         Path cookie =
                 Files.writeString(
                         home.resolve(".erlang.cookie"),

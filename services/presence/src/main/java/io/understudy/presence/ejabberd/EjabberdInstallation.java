@@ -1,5 +1,6 @@
 package io.understudy.presence.ejabberd;
 
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * An ejabberd that is installed on this host.
@@ -44,10 +44,9 @@ public record EjabberdInstallation(Path directory, List<Path> libraries) {
     static EjabberdInstallation find(Path prefix) throws IOException {
         List<Path> libraries = new ArrayList<>();
         if (Files.isDirectory(prefix.resolve("lib"))) {
-            try (Stream<Path> entries = Files.list(prefix.resolve("lib"))) {
-                entries.filter(one -> one.getFileName().toString().contains("-linux-"))
-                        .forEach(libraries::add);
-            }
+            DurableFile.list(prefix.resolve("lib")).stream()
+                    .filter(one -> one.getFileName().toString().contains("-linux-"))
+                    .forEach(libraries::add);
         }
         libraries.addAll(
                 List.of(prefix.resolve("lib/erlang/lib"), prefix.resolve("lib64/erlang/lib")));

@@ -2,12 +2,12 @@ package io.understudy.presence.ejabberd;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.presence.settings.PresenceSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Set;
 
@@ -45,10 +45,7 @@ public final class UploadDirectories {
 
     private static void createForEjabberd(Path directory) throws IOException {
         if (!Files.exists(directory, NOFOLLOW_LINKS)) {
-            Files.createDirectory(
-                    directory,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(directory, PrivateFiles.NEW_DIRECTORY);
         }
         if (EjabberdFiles.IS_ROOT
                 && !Files.getOwner(directory).getName().equals(EjabberdFiles.ACCOUNT)) {

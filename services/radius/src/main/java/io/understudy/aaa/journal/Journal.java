@@ -312,11 +312,7 @@ public final class Journal implements Closeable {
     @Override
     public void close() throws IOException {
         closed = true;
-        try {
-            writer.join(TimeUnit.SECONDS.toMillis(10));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(writer, 10_000);
         if (channel != null) {
             channel.close();
         }

@@ -4,8 +4,8 @@ import io.understudy.aaa.eap.EapMessage;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.Device;
+import io.understudy.os.io.Digests;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * EAP (RFC 3748) with its one method that needs no tunnel. The state between its two steps travels
@@ -157,13 +156,8 @@ final class EapMd5 {
     }
 
     private byte[] hmac(byte[] purpose, byte[] text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(device.secret(), "HmacSHA256"));
-            mac.update(purpose);
-            return mac.doFinal(text);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("each Java has HMAC-SHA-256", e);
-        }
+        Mac mac = Digests.hmacSha256(device.secret());
+        mac.update(purpose);
+        return mac.doFinal(text);
     }
 }

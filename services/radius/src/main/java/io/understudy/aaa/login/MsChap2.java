@@ -4,6 +4,7 @@ import io.understudy.aaa.directory.Credential;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.policy.KnownPassword;
 import io.understudy.aaa.policy.KnownPassword.Form;
+import io.understudy.os.io.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -112,15 +113,11 @@ record MsChap2(String name, byte[] challenge, byte[] response) implements Shown 
     }
 
     static byte[] sha1(byte[]... parts) {
-        try {
-            MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
-            for (byte[] part : parts) {
-                sha1.update(part);
-            }
-            return sha1.digest();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("each Java has SHA-1", e);
+        MessageDigest sha1 = Digests.of("SHA-1");
+        for (byte[] part : parts) {
+            sha1.update(part);
         }
+        return sha1.digest();
     }
 
     private static byte[] des(byte[] seven, byte[] text) {

@@ -1,5 +1,6 @@
 package io.understudy.aaa.packet;
 
+import io.understudy.os.io.Digests;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -160,11 +161,7 @@ public final class Proof {
     }
 
     private static MessageDigest newMd5() {
-        try {
-            return MessageDigest.getInstance("MD5");
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("each Java has MD5", e);
-        }
+        return Digests.of("MD5");
     }
 
     private static Mac newHmac() {

@@ -1,6 +1,6 @@
 package io.understudy.aaa.password;
 
-import java.security.GeneralSecurityException;
+import io.understudy.os.io.Digests;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
@@ -31,7 +31,7 @@ public final class SaltedDigest {
     public static Optional<SaltedDigest> parse(
             String text, List<String> algorithms, boolean salted) {
         for (String name : algorithms) {
-            MessageDigest algorithm = algorithm(name);
+            MessageDigest algorithm = Digests.of(name);
             int length = algorithm.getDigestLength();
             byte[] bytes = decode(text, length);
             if (salted ? bytes.length > length : bytes.length == length) {
@@ -62,13 +62,5 @@ public final class SaltedDigest {
         algorithm.update(password);
         algorithm.update(stored, length, stored.length - length);
         return MessageDigest.isEqual(algorithm.digest(), Arrays.copyOf(stored, length));
-    }
-
-    private static MessageDigest algorithm(String name) {
-        try {
-            return MessageDigest.getInstance(name);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks " + name, e);
-        }
     }
 }

@@ -308,11 +308,7 @@ public final class SessionPlaces implements Closeable {
     public void close() {
         closed = true;
         timer.shutdownNow();
-        try {
-            clerk.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(clerk, 5_000);
         queue.forEach(asked -> guarded(() -> asked.answer(true, UNKNOWN)));
     }
 }

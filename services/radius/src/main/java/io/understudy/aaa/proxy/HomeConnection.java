@@ -5,6 +5,7 @@ import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecStream;
 import io.understudy.aaa.radsec.RadSecTls;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
@@ -112,7 +113,7 @@ final class HomeConnection {
             pending.values().removeAll(expired);
             if (retired && pending.isEmpty()) {
                 closed = true;
-                RadSecStream.closeQuietly(socket);
+                ResourceStack.closeQuietly(socket);
             }
         }
         expired.forEach(
@@ -159,7 +160,7 @@ final class HomeConnection {
                             udp.send(new DatagramPacket(bytes, bytes.length));
                         } catch (IOException e) {
                             sendError.compareAndSet(null, e);
-                            RadSecStream.closeQuietly(udp);
+                            ResourceStack.closeQuietly(udp);
                         }
                     });
             byte[] buffer = new byte[Packet.LONGEST];
@@ -205,7 +206,7 @@ final class HomeConnection {
         List<Pending> failed;
         synchronized (this) {
             closed = true;
-            RadSecStream.closeQuietly(socket);
+            ResourceStack.closeQuietly(socket);
             failed = List.copyOf(pending.values());
             pending.clear();
         }

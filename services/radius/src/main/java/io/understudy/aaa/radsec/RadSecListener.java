@@ -3,6 +3,7 @@ package io.understudy.aaa.radsec;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.settings.RadiusKeys;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -80,10 +81,10 @@ public final class RadSecListener implements Closeable {
         Set<InetAddress> present = addresses.get();
         for (InetAddress address : List.copyOf(listening.keySet())) {
             if (!present.contains(address)) {
-                RadSecStream.closeQuietly(listening.remove(address));
+                ResourceStack.closeQuietly(listening.remove(address));
                 connections.stream()
                         .filter(socket -> socket.getLocalAddress().equals(address))
-                        .forEach(RadSecStream::closeQuietly);
+                        .forEach(ResourceStack::closeQuietly);
             }
         }
         present.stream().filter(address -> !listening.containsKey(address)).forEach(this::listen);
@@ -165,7 +166,7 @@ public final class RadSecListener implements Closeable {
 
     @Override
     public synchronized void close() {
-        listening.values().forEach(RadSecStream::closeQuietly);
-        connections.forEach(RadSecStream::closeQuietly);
+        listening.values().forEach(ResourceStack::closeQuietly);
+        connections.forEach(ResourceStack::closeQuietly);
     }
 }

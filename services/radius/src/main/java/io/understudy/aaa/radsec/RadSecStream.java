@@ -2,6 +2,7 @@ package io.understudy.aaa.radsec;
 
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -16,7 +17,6 @@ import javax.net.ssl.SSLSocket;
 /** RADIUS packets on a TLS connection. One thread reads; any thread may send without blocking. */
 public final class RadSecStream implements Closeable {
 
-    private static final System.Logger LOG = System.getLogger(RadSecStream.class.getName());
     private static final int MAX_QUEUED = 1_024;
 
     private final Socket socket;
@@ -74,16 +74,7 @@ public final class RadSecStream implements Closeable {
     /** Closes the TCP socket, because closing the TLS layer would wait for a blocked write. */
     @Override
     public void close() {
-        closeQuietly(socket);
+        ResourceStack.closeQuietly(socket);
         writer.interrupt();
-    }
-
-    /** Closes a socket whose data no longer matters. */
-    public static void closeQuietly(Closeable socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a socket could not be closed", e);
-        }
     }
 }

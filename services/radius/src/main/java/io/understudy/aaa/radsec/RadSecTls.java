@@ -1,6 +1,7 @@
 package io.understudy.aaa.radsec;
 
 import io.understudy.aaa.settings.RadiusKeys;
+import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.cert.CertificateParsingException;
@@ -128,7 +129,7 @@ public final class RadSecTls {
                 "RadSec: {0} is disconnected: {1}",
                 socket.getInetAddress().getHostAddress(),
                 problem.replaceAll("\\p{Cntrl}", " "));
-        RadSecStream.closeQuietly(socket);
+        ResourceStack.closeQuietly(socket);
     }
 
     private static void handshake(Socket socket, SSLSocket tls) throws IOException {
@@ -139,7 +140,7 @@ public final class RadSecTls {
         done.orTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(
                         timeout -> {
-                            RadSecStream.closeQuietly(socket);
+                            ResourceStack.closeQuietly(socket);
                             return false;
                         });
         try {

@@ -158,11 +158,7 @@ final class Door implements Closeable {
     @Override
     public void close() throws IOException {
         selector.close();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, 5_000);
         for (DatagramChannel channel : open.values()) {
             channel.close();
         }

@@ -114,10 +114,6 @@ final class LoginLog implements Closeable {
     @Override
     public void close() {
         closed = true;
-        try {
-            writer.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(writer, 5_000);
     }
 }

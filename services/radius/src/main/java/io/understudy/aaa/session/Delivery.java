@@ -7,6 +7,7 @@ import io.understudy.aaa.journal.JournalReader;
 import io.understudy.aaa.journal.LoginRecord;
 import io.understudy.aaa.policy.Realms;
 import io.understudy.aaa.session.SessionEvent.Kind;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.part.store.WritableCopy;
 import java.io.IOException;
 import java.sql.Connection;
@@ -247,11 +248,7 @@ public final class Delivery {
         copy.close();
         connection = null;
         if (reader != null) {
-            try {
-                reader.close();
-            } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "a segment could not be closed", e);
-            }
+            ResourceStack.closeQuietly(reader);
             reader = null;
         }
     }

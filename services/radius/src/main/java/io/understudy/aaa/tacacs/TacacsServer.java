@@ -192,11 +192,7 @@ public final class TacacsServer implements Closeable {
     @Override
     public void close() throws IOException {
         selector.close();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, 5_000);
         for (ServerSocketChannel channel : open.values()) {
             channel.close();
         }

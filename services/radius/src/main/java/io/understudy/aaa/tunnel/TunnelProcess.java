@@ -270,9 +270,7 @@ final class TunnelProcess implements Closeable {
     private void create(String name, String text) throws IOException {
         Path file = directory.resolve(name);
         Files.deleteIfExists(file);
-        Files.createFile(
-                file,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(file, PrivateFiles.NEW_FILE);
         Files.write(
                 file,
                 ServerKeyPair.bytes(text),

@@ -1,5 +1,6 @@
 package io.understudy.cli.archive;
 
+import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.ChildPrefix;
 import io.understudy.os.process.Command;
 import io.understudy.os.threads.Threads;
@@ -152,12 +153,10 @@ public final class ArchiveMaker implements AutoCloseable {
     /** Those of other versions of the JDK: each is large, and soon made again. */
     private static void removeOthers(ClassArchive archive) throws IOException {
         String own = archive.file().getFileName().toString();
-        try (Stream<Path> files = Files.list(archive.directory())) {
-            for (Path file : files.toList()) {
-                String name = file.getFileName().toString();
-                if (name.startsWith(archive.kind() + "-") && !name.startsWith(own)) {
-                    Files.deleteIfExists(file);
-                }
+        for (Path file : DurableFile.list(archive.directory())) {
+            String name = file.getFileName().toString();
+            if (name.startsWith(archive.kind() + "-") && !name.startsWith(own)) {
+                Files.deleteIfExists(file);
             }
         }
     }
@@ -202,10 +201,6 @@ public final class ArchiveMaker implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, 5_000);
     }
 }

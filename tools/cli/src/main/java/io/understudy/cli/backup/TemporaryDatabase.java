@@ -6,6 +6,7 @@ import io.understudy.backup.archive.BackupManifest;
 import io.understudy.cli.Console;
 import io.understudy.host.process.Child;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import io.understudy.storage.postgresql.tools.OfflinePostgres;
@@ -16,7 +17,6 @@ import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -47,11 +47,7 @@ final class TemporaryDatabase implements AutoCloseable {
     DatabaseLogin start(ArchiveReader archive, BackupManifest.Database database, int port)
             throws IOException, InterruptedException {
         DatabaseRecovery.requireSameMajor(archive.manifest());
-        Path data =
-                Files.createDirectory(
-                        root.resolve("data"),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rwx------")));
+        Path data = Files.createDirectory(root.resolve("data"), PrivateFiles.NEW_DIRECTORY);
         int chosen = freePort(port);
         archive.read(
                 new ArchiveReader.Visitor() {

@@ -6,10 +6,10 @@ import io.understudy.cli.node.Distribution;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.host.arbiter.Share;
+import io.understudy.os.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -250,9 +250,7 @@ record DemoLayout(Path directory, String network, int portBase, boolean twoServe
 
     /** Writes a file that only this user can read. */
     static void writePrivately(Path file, String text) throws IOException {
-        Files.createFile(
-                file,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(file, PrivateFiles.NEW_FILE);
         Files.writeString(file, text + "\n");
     }
 

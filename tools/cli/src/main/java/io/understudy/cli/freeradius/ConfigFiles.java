@@ -5,6 +5,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.SavedText;
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads the lines of a FreeRADIUS file and of those that it includes. */
 final class ConfigFiles {
@@ -67,16 +67,14 @@ final class ConfigFiles {
     private void read(Path path, int depth) {
         try {
             if (depth > 0 && Files.isDirectory(path)) {
-                try (Stream<Path> files = Files.list(path)) {
-                    files.filter(Files::isRegularFile)
-                            .filter(
-                                    file ->
-                                            INCLUDED_NAME
-                                                    .matcher(file.getFileName().toString())
-                                                    .matches())
-                            .sorted()
-                            .forEach(file -> read(file, depth));
-                }
+                DurableFile.list(path).stream()
+                        .filter(Files::isRegularFile)
+                        .filter(
+                                file ->
+                                        INCLUDED_NAME
+                                                .matcher(file.getFileName().toString())
+                                                .matches())
+                        .forEach(file -> read(file, depth));
             } else {
                 readFile(path, depth);
             }

@@ -20,13 +20,12 @@ import io.understudy.host.port.HostPorts;
 import io.understudy.host.port.PortGate;
 import io.understudy.host.systemd.OwnUnit;
 import io.understudy.host.systemd.ServiceManager;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.postgresql.tools.HostPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -46,7 +45,7 @@ final class Launcher {
     private final Console console;
     private final QueuedOutput output;
     private final Distribution distribution;
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final ResourceStack open = new ResourceStack();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean failed;
 
@@ -86,7 +85,7 @@ final class Launcher {
         NodeSetup setup = read(file, dataDirectory, false);
         try {
             DataDirectory data =
-                    keep(DataDirectory.open(setup.data(), setup.node().name(), console));
+                    open.add(DataDirectory.open(setup.data(), setup.node().name(), console));
             Registry registry = clear(data, setup);
             Ports.check(setup.node(), console);
             checkPostgres(setup, console);
@@ -99,20 +98,20 @@ final class Launcher {
             PortGate ports = HostPorts.open(setup.node().name().value(), System::nanoTime);
             Guard guard = new Guard(System::nanoTime, registry, ports);
             // Closed after the guard: a refused connection tells peers that nothing runs here.
-            keep(GuardPort.open(setup, guard));
-            keep(guard);
+            open.add(GuardPort.open(setup, guard));
+            open.add(guard);
             GuardSocket socket =
-                    keep(
+                    open.add(
                             new GuardSocket(
                                     guard, data.run().resolve("guard.sock"), System::nanoTime));
             sendRenewals(setup, guard, socket);
             if (!manner.ofDemo()) {
                 Endpoints.Entry entry = new Endpoints.Entry(setup.url(), data.tokenFile());
-                keep(Endpoints.of(console.environment()).announce(entry));
+                open.add(Endpoints.of(console.environment()).announce(entry));
             }
             NodeRole role = new NodeRole(setup, server, data, guard, manner.handOver(), console);
             List<ClassArchive> own = payara == null ? List.of(archives.server()) : List.of();
-            keep(archives.make(setup, data, guard::hasConnected, own));
+            open.add(archives.make(setup, data, guard::hasConnected, own));
             return supervise(role, manner, guard::hasConnected, guard::isEnforcing, setup);
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "node.failed", setup.node().name(), e);
@@ -127,7 +126,7 @@ final class Launcher {
                 new RenewalSender.Source(guard::renewalDue, guard::nextRenewal, guard::renewed);
         try {
             socket.renewBy(
-                    keep(new RenewalSender(setup.node(), Secret.load(setup.secret()), source))
+                    open.add(new RenewalSender(setup.node(), Secret.load(setup.secret()), source))
                             ::ordered);
         } catch (IOException e) {
             LOG.log(
@@ -142,7 +141,7 @@ final class Launcher {
         NodeSetup setup = read(file, dataDirectory, true);
         try {
             DataDirectory data =
-                    keep(DataDirectory.open(setup.data(), setup.node().name(), console));
+                    open.add(DataDirectory.open(setup.data(), setup.node().name(), console));
             Registry registry = clear(data, setup);
             Ports.check(setup.node(), console);
             Admittance.check(setup, manner.recover(), console);
@@ -150,7 +149,7 @@ final class Launcher {
             ClassArchive own = archives.witness();
             WitnessRole role = new WitnessRole(setup, distribution, data, registry, own, console);
             BooleanSupplier ready = () -> Ports.answers(setup.node());
-            keep(archives.make(setup, data, ready, List.of(own)));
+            open.add(archives.make(setup, data, ready, List.of(own)));
             return supervise(role, manner, ready, () -> true, setup);
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "node.failed", setup.node().name(), e);
@@ -168,7 +167,7 @@ final class Launcher {
         NodeSetup setup = NodeSetup.read(file, dataDirectory, console);
         try {
             DataDirectory data =
-                    keep(DataDirectory.open(setup.data(), setup.node().name(), console));
+                    open.add(DataDirectory.open(setup.data(), setup.node().name(), console));
             clear(data, setup);
             console.say("node.clear", setup.node().name());
             return ExitCode.DONE;
@@ -211,7 +210,7 @@ final class Launcher {
             NodeSetup setup)
             throws IOException {
         Supervisor supervisor = new Supervisor(role);
-        ServiceManager manager = keep(ServiceManager.of(console.environment()));
+        ServiceManager manager = open.add(ServiceManager.of(console.environment()));
         manager.watch(ready, going, console.messages().text("node.ready", setup.node().name()));
         Thread hook = Threads.create("stop", () -> stop(supervisor, manager));
         Runtime.getRuntime().addShutdownHook(hook);
@@ -269,19 +268,8 @@ final class Launcher {
         watch.start();
     }
 
-    private <T extends AutoCloseable> T keep(T resource) {
-        open.push(resource);
-        return resource;
-    }
-
     private void closeAll() {
-        while (!open.isEmpty()) {
-            try {
-                open.pop().close();
-            } catch (Exception e) {
-                LOG.log(System.Logger.Level.WARNING, "cannot shut down gracefully", e);
-            }
-        }
+        open.close();
         closed.countDown();
         output.drain();
     }

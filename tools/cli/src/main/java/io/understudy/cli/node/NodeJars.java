@@ -1,5 +1,6 @@
 package io.understudy.cli.node;
 
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -67,10 +67,8 @@ final class NodeJars {
     }
 
     private static void clear(Path directory) throws IOException {
-        try (Stream<Path> old = Files.list(Files.createDirectories(directory))) {
-            for (Path jar : old.toList()) {
-                Files.delete(jar);
-            }
+        for (Path jar : DurableFile.list(Files.createDirectories(directory))) {
+            Files.delete(jar);
         }
     }
 }

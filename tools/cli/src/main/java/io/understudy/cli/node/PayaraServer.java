@@ -4,14 +4,14 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.os.io.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -117,8 +117,7 @@ final class PayaraServer implements AppServer {
 
     /** Made beside and renamed: a cut leaves no half domain that the next start would believe. */
     private void make() throws IOException {
-        var own =
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+        var own = PrivateFiles.NEW_DIRECTORY;
         if (!Files.exists(domains)) {
             Files.createDirectory(domains, own);
         }
@@ -168,9 +167,7 @@ final class PayaraServer implements AppServer {
         byte[] random = new byte[24];
         new SecureRandom().nextBytes(random);
         Files.deleteIfExists(file);
-        Files.createFile(
-                file,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(file, PrivateFiles.NEW_FILE);
         return Files.write(
                 file,
                 List.of(
@@ -282,15 +279,11 @@ final class PayaraServer implements AppServer {
     }
 
     private static String digest(Path file) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-                in.transferTo(java.io.OutputStream.nullOutputStream());
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        MessageDigest digest = Digests.sha256();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(java.io.OutputStream.nullOutputStream());
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.understudy.cli.node;
 
+import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -143,11 +144,7 @@ final class StartupResponder implements AutoCloseable {
 
     /** The selector goes first: a registered channel keeps its port when it is closed. */
     private void release() {
-        try {
-            selector.close();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the selector did not close", e);
-        }
+        ResourceStack.closeQuietly(selector);
         closeQuietly(http);
         clients.forEach(StartupResponder::closeQuietly);
         closeQuietly(control);
@@ -168,10 +165,6 @@ final class StartupResponder implements AutoCloseable {
     public void close() {
         closed = true;
         selector.wakeup();
-        try {
-            thread.join(CLOSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSE_MILLIS);
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.cli.support;
 
+import io.understudy.os.files.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,9 +36,7 @@ final class SupportArchive implements Closeable {
      */
     SupportArchive(Path file, Redaction redaction) throws IOException {
         this.redaction = redaction;
-        Files.createFile(
-                file,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(file, PrivateFiles.NEW_FILE);
         this.zip = new ZipOutputStream(Files.newOutputStream(file), StandardCharsets.UTF_8);
     }
 

@@ -1,0 +1,2 @@
+/** Closing resources, and hashing bytes. */
+package io.understudy.os.io;
