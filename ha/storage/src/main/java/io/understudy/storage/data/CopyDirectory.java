@@ -325,4 +325,12 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         permissions.add(PosixFilePermission.OTHERS_EXECUTE);
         Files.setPosixFilePermissions(directory, permissions);
     }
+
+    /** Records that the first data is yet to be created, unless there has been data before. */
+    public void expectCreation() throws IOException {
+        if (!hasTraces()) {
+            prepare();
+            beginCreation();
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package io.understudy.storage.mariadb;
 
+import io.understudy.core.config.address.IpAddress;
+import io.understudy.storage.replica.ConnectionPool;
 import io.understudy.storage.replica.DatabasePlace;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,9 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A few encrypted connections to one MariaDB server. Every wait has a limit. */
-final class Connections implements AutoCloseable {
+final class Connections extends ConnectionPool {
 
     static final Duration USUAL_LIMIT = Duration.ofSeconds(5);
 
@@ -46,13 +46,6 @@ final class Connections implements AutoCloseable {
     private final boolean local;
     private final String user;
     private final Supplier<String> password;
-    private final Deque<Connection> idle = new ArrayDeque<>();
-    private long generation;
-
-    /** What is done with a connection. */
-    interface Work<T> {
-        T with(Connection connection) throws SQLException;
-    }
 
     private Connections(
             Supplier<List<String>> hosts,
@@ -60,6 +53,7 @@ final class Connections implements AutoCloseable {
             boolean local,
             String user,
             Supplier<String> password) {
+        super(KEPT);
         this.hosts = hosts;
         this.local = local;
         this.port = port;
@@ -147,38 +141,10 @@ final class Connections implements AutoCloseable {
                         Collectors.toMap(row -> row.get("Variable_name"), row -> row.get("Value")));
     }
 
-    /** Does {@code work} on a kept or new connection; after a failure the connection is closed. */
-    <T> T run(Duration limit, Work<T> work) throws SQLException {
-        Connection kept;
-        long begun;
-        synchronized (idle) {
-            kept = idle.poll();
-            begun = generation;
-        }
-        Connection connection = kept != null ? kept : open(limit);
-        boolean reusable = false;
-        try {
-            connection.setNetworkTimeout(Runnable::run, (int) Math.max(50, limit.toMillis()));
-            T result = work.with(connection);
-            reusable = true;
-            return result;
-        } finally {
-            synchronized (idle) {
-                reusable &= begun == generation && idle.size() < KEPT;
-                if (reusable) {
-                    idle.push(connection);
-                }
-            }
-            if (!reusable) {
-                closeQuietly(connection);
-            }
-        }
-    }
-
     /** Returns whether a new connection gets any answer, even an error, within the limit. */
     boolean isAnswering(Duration limit) {
         try {
-            closeQuietly(open(limit));
+            discard(open(limit));
             return true;
         } catch (SQLException e) {
             return hasCode(e, code -> code > 0);
@@ -202,7 +168,8 @@ final class Connections implements AutoCloseable {
                                         && wanted.test(sql.getErrorCode()));
     }
 
-    private Connection open(Duration limit) throws SQLException {
+    @Override
+    public Connection open(Duration limit) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", user);
         properties.setProperty("password", password.get());
@@ -216,7 +183,7 @@ final class Connections implements AutoCloseable {
 
         SQLException failure = new SQLException("there is no other node");
         for (String host : hosts.get()) {
-            String address = host.contains(":") ? "[" + host + "]" : host;
+            String address = IpAddress.beforePort(host);
             if (local) {
                 properties.setProperty("localSocketAddress", loopbackFor(host));
             }
@@ -247,19 +214,8 @@ final class Connections implements AutoCloseable {
         return "`" + name.replace("`", "``") + "`";
     }
 
-    /** Closes the kept connections; those in use are closed when they are returned. */
     @Override
-    public void close() {
-        List<Connection> all;
-        synchronized (idle) {
-            generation++;
-            all = List.copyOf(idle);
-            idle.clear();
-        }
-        all.forEach(Connections::closeQuietly);
-    }
-
-    private static void closeQuietly(Connection connection) {
+    protected void discard(Connection connection) {
         try {
             // Closing TLS waits for an answer, which a frozen server never gives.
             if (!connection.isClosed()) {

@@ -8,7 +8,6 @@ import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.LogFile;
 import io.understudy.host.process.StopMode;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.RepairTask;
@@ -139,15 +138,7 @@ public final class MariaDbReplica implements Replica {
             Phrase ended = Phrase.of("heard.database-ended", place, server.log());
             return DatabaseFacts.of(place.name(), DatabaseRole.FAILED, Optional.of(ended));
         }
-        try {
-            LogFile.rotate(place.log());
-        } catch (IOException e) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0}: its log cannot be rotated ({1})",
-                    place,
-                    e.getMessage());
-        }
+        place.rotateLog();
         DatabaseFacts facts = observation.ask(meant);
         accountRepair.startIfDue();
         if (meant == DatabaseRole.PRIMARY) {
@@ -396,10 +387,7 @@ public final class MariaDbReplica implements Replica {
 
     @Override
     public void expectCreation() throws IOException {
-        if (!directory.hasTraces()) {
-            directory.prepare();
-            directory.beginCreation();
-        }
+        directory.expectCreation();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.understudy.storage.replica.CommandGate;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.StopResult;
+import io.understudy.storage.snapshot.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -136,7 +137,7 @@ final class OrderlyStop implements AutoCloseable {
                     limit,
                     connection -> {
                         boolean answer = Queries.truth(connection, attached);
-                        Queries.execute(connection, "CHECKPOINT");
+                        Sql.execute(connection, "CHECKPOINT");
                         return answer;
                     });
         } catch (SQLException e) {

@@ -4,6 +4,7 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.RepairTask;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.snapshot.Sql;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -110,7 +111,7 @@ final class OwnRoles implements RepairTask.Target {
             own.run(
                     ANSWER,
                     connection -> {
-                        Queries.execute(connection, script);
+                        Sql.execute(connection, script);
                         return null;
                     });
         } catch (SQLException e) {

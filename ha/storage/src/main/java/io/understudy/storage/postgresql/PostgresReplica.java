@@ -7,7 +7,6 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.host.child.Children;
-import io.understudy.host.process.LogFile;
 import io.understudy.host.process.StopMode;
 import io.understudy.os.process.Account;
 import io.understudy.storage.adoption.AdoptedServer;
@@ -210,7 +209,7 @@ public final class PostgresReplica implements Replica {
                                                             place,
                                                             place.log()))));
         }
-        rotateLog();
+        place.rotateLog();
         upkeep.look(meant);
         if (meant == DatabaseRole.PRIMARY) {
             roleRepair.ifPresent(RepairTask::startIfDue);
@@ -383,10 +382,7 @@ public final class PostgresReplica implements Replica {
 
     @Override
     public void expectCreation() throws IOException {
-        if (!directory.hasTraces()) {
-            directory.prepare();
-            directory.beginCreation();
-        }
+        directory.expectCreation();
     }
 
     @Override
@@ -530,17 +526,5 @@ public final class PostgresReplica implements Replica {
     /** The copy runs no more, to follow. */
     void stopped() {
         role = DatabaseRole.STOPPED;
-    }
-
-    private void rotateLog() {
-        try {
-            LogFile.rotate(place.log());
-        } catch (IOException e) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0}: its log cannot be rotated ({1})",
-                    place,
-                    e.getMessage());
-        }
     }
 }

@@ -26,10 +26,4 @@ final class Queries {
     static boolean truth(Connection connection, String sql) throws SQLException {
         return text(connection, sql).filter("t"::equals).isPresent();
     }
-
-    static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
 }

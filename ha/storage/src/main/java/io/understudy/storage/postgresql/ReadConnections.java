@@ -1,5 +1,6 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.core.config.address.IpAddress;
 import io.understudy.storage.replica.DatabasePlace;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,7 +29,7 @@ final class ReadConnections {
         properties.setProperty("channelBinding", "require");
         String hosts =
                 Stream.concat(place.peerAddresses().get().stream(), Stream.of(place.host()))
-                        .map(host -> Sessions.bracketed(host) + ":" + place.port())
+                        .map(host -> IpAddress.beforePort(host) + ":" + place.port())
                         .collect(Collectors.joining(","));
         return open(hosts, place, properties);
     }

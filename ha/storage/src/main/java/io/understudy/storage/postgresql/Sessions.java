@@ -1,15 +1,16 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.core.config.address.IpAddress;
 import io.understudy.os.io.ResourceStack;
+import io.understudy.storage.replica.ConnectionPool;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.snapshot.Sql;
 import io.understudy.text.Phrase;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Properties;
 import org.postgresql.util.GT;
@@ -19,7 +20,7 @@ import org.postgresql.util.PSQLException;
  * Connections to one PostgreSQL server under one role, a few kept open. Every wait on the network
  * has a limit: a server that is stopped by SIGSTOP accepts connections and answers nothing.
  */
-final class Sessions implements AutoCloseable {
+final class Sessions extends ConnectionPool {
 
     private static final int KEPT = 2;
 
@@ -50,8 +51,6 @@ final class Sessions implements AutoCloseable {
     private final String password;
     private final boolean replication;
     private final boolean encrypted;
-    private final Deque<Connection> idle = new ArrayDeque<>();
-    private long generation;
 
     private Sessions(
             List<String> hosts,
@@ -60,6 +59,7 @@ final class Sessions implements AutoCloseable {
             String password,
             boolean replication,
             boolean encrypted) {
+        super(KEPT);
         this.hosts = hosts;
         this.port = port;
         this.user = user;
@@ -98,43 +98,12 @@ final class Sessions implements AutoCloseable {
         return new Sessions(hosts, port, place.replicator(), password, true, true);
     }
 
-    /** What is done with a connection. */
-    interface Work<T> {
-        T with(Connection connection) throws SQLException;
-    }
-
-    /**
-     * Does {@code work} on a kept or new connection; after a failure the connection is closed.
-     *
-     * @param limit for connecting, and again for each answer of the server
-     */
-    <T> T run(Duration limit, Work<T> work) throws SQLException {
-        Connection connection;
-        long begun;
-        synchronized (idle) {
-            connection = idle.poll();
-            begun = generation;
-        }
-        if (connection == null) {
-            connection = open(limit);
-        }
-        boolean good = false;
-        try {
-            connection.setNetworkTimeout(Runnable::run, (int) Math.max(50, limit.toMillis()));
-            T result = work.with(connection);
-            good = true;
-            return result;
-        } finally {
-            release(connection, good, begun);
-        }
-    }
-
     /** Has the server write what is dirty; returns when it has. */
     void checkpoint(Duration limit) throws SQLException {
         run(
                 limit,
                 connection -> {
-                    Queries.execute(connection, "CHECKPOINT");
+                    Sql.execute(connection, "CHECKPOINT");
                     return null;
                 });
     }
@@ -144,7 +113,8 @@ final class Sessions implements AutoCloseable {
      *
      * @param limit for each address of the server; the first that answers is taken
      */
-    Connection open(Duration limit) throws SQLException {
+    @Override
+    public Connection open(Duration limit) throws SQLException {
         return openDatabase("postgres", limit);
     }
 
@@ -193,7 +163,7 @@ final class Sessions implements AutoCloseable {
                 new org.postgresql.Driver()
                         .connect(
                                 "jdbc:postgresql://"
-                                        + bracketed(host)
+                                        + IpAddress.beforePort(host)
                                         + ":"
                                         + port
                                         + "/"
@@ -203,7 +173,7 @@ final class Sessions implements AutoCloseable {
             throw new SQLException("the PostgreSQL driver does not know its own address form");
         }
         try {
-            Queries.execute(connection, NEWER_LIMITS_OFF);
+            Sql.execute(connection, NEWER_LIMITS_OFF);
         } catch (SQLException e) {
             ResourceStack.closeQuietly(connection);
             throw e;
@@ -241,27 +211,8 @@ final class Sessions implements AutoCloseable {
                 : Phrase.cause(e);
     }
 
-    /** Closes what is kept; connections in use are closed when they are given back. */
     @Override
-    public void close() {
-        synchronized (idle) {
-            generation++;
-            idle.forEach(ResourceStack::closeQuietly);
-            idle.clear();
-        }
-    }
-
-    private void release(Connection connection, boolean good, long begun) {
-        synchronized (idle) {
-            if (good && begun == generation && idle.size() < KEPT) {
-                idle.push(connection);
-                return;
-            }
-        }
+    protected void discard(Connection connection) {
         ResourceStack.closeQuietly(connection);
-    }
-
-    static String bracketed(String host) {
-        return host.contains(":") ? "[" + host + "]" : host;
     }
 }

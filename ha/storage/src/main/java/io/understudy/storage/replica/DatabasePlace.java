@@ -3,8 +3,10 @@ package io.understudy.storage.replica;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.host.process.LogFile;
 import io.understudy.text.Phrase;
 import io.understudy.text.Phrased;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -129,5 +131,17 @@ public record DatabasePlace(
     @Override
     public Phrase phrase() {
         return Phrase.of("heard.database", name(), instance);
+    }
+
+    /** Rotates the server's log if it has grown too large. */
+    public void rotateLog() {
+        try {
+            LogFile.rotate(log());
+        } catch (IOException e) {
+            System.getLogger(DatabasePlace.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "cannot rotate " + log() + ": " + e.getMessage());
+        }
     }
 }

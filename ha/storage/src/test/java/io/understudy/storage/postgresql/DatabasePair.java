@@ -12,6 +12,7 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.Upstream;
+import io.understudy.storage.snapshot.Sql;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -213,7 +214,7 @@ public final class DatabasePair implements AutoCloseable {
 
         public void execute(String sql) throws SQLException, IOException {
             try (Connection connection = connect(10)) {
-                Queries.execute(connection, sql);
+                Sql.execute(connection, sql);
             }
         }
     }

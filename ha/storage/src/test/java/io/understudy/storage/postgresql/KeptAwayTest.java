@@ -12,6 +12,7 @@ import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.storage.snapshot.Sql;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -54,7 +55,7 @@ class KeptAwayTest {
             try (Sessions log = Sessions.ownLog(beta.place);
                     Connection other = log.open(LIMIT)) {
                 // It answers nothing, and is not to be sent away for that.
-                Queries.execute(other, "SET wal_sender_timeout = 0");
+                Sql.execute(other, "SET wal_sender_timeout = 0");
                 Wait.until("its place taken", LIMIT, () -> takesThePlaceOfAlpha(beta, other));
                 DatabaseException late =
                         assertThrows(

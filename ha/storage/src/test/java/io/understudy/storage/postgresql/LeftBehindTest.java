@@ -9,6 +9,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.Progress;
+import io.understudy.storage.snapshot.Sql;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -109,7 +110,7 @@ class LeftBehindTest {
                                             + "/"
                                             + DatabasePair.NAME,
                                     properties)) {
-                Queries.execute(connection, "INSERT INTO t VALUES (3)");
+                Sql.execute(connection, "INSERT INTO t VALUES (3)");
                 return Queries.text(connection, "SELECT min(id) FROM t")
                         .filter("1"::equals)
                         .isPresent();

@@ -17,6 +17,7 @@ import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StaleEpochException;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
+import io.understudy.storage.snapshot.Sql;
 import io.understudy.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -377,7 +378,7 @@ class PostgresEngineTest {
     private boolean logIsGone(Connection connection, String file) throws SQLException {
         Queries.text(connection, "SELECT pg_logical_emit_message(true, 'test', 'x')");
         Queries.text(connection, "SELECT pg_switch_wal()");
-        Queries.execute(connection, "CHECKPOINT");
+        Sql.execute(connection, "CHECKPOINT");
         return Queries.truth(
                 connection,
                 "SELECT NOT EXISTS (SELECT FROM pg_ls_waldir() WHERE name = '" + file + "')");

@@ -12,6 +12,7 @@ import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.storage.snapshot.Sql;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -89,7 +90,7 @@ class RolePasswordsTest {
         properties.setProperty("password", password);
         String url = "jdbc:postgresql://" + side.member.address() + ":" + side.port + "/postgres";
         try (Connection connection = new org.postgresql.Driver().connect(url, properties)) {
-            Queries.execute(connection, sql);
+            Sql.execute(connection, sql);
             return true;
         } catch (SQLException refused) {
             return false;

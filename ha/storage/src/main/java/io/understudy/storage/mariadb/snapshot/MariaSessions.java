@@ -1,5 +1,6 @@
 package io.understudy.storage.mariadb.snapshot;
 
+import io.understudy.core.config.address.IpAddress;
 import io.understudy.storage.snapshot.Access;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.Scratch;
@@ -24,7 +25,7 @@ final class MariaSessions {
         properties.setProperty("tcpKeepAlive", "true");
         // The server's own may quote names otherwise, or end what takes long.
         properties.setProperty("sessionVariables", "sql_mode='',max_statement_time=0");
-        String host = access.host().contains(":") ? "[" + access.host() + "]" : access.host();
+        String host = IpAddress.beforePort(access.host());
         try {
             // Not through DriverManager, which only knows drivers of certain class loaders.
             return new org.mariadb.jdbc.Driver()
