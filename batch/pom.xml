@@ -9,12 +9,7 @@
   <artifactId>understudy-batch</artifactId>
   <packaging>jar</packaging>
   <name>Understudy batch</name>
-  <description>Cold copies as Jakarta Batch jobs: backup, transfer, restore, drill.</description>
-
-  <properties>
-    <!-- Most tests here wait for servers: two at a time take half as long. -->
-    <forkCount>2</forkCount>
-  </properties>
+  <description>The Jakarta Batch jobs for backups, restores and imports.</description>
 
   <dependencies>
     <!-- Optional in ha/cluster, so that the witness and the command do without it. -->
@@ -44,48 +39,6 @@
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-core</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jboss.weld.se</groupId>
-      <artifactId>weld-se-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.persistence</groupId>
-      <artifactId>org.eclipse.persistence.jpa</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hibernate.validator</groupId>
-      <artifactId>hibernate-validator-cdi</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.glassfish.expressly</groupId>
-      <artifactId>expressly</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-ejb</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-part</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

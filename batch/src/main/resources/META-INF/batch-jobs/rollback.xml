@@ -6,7 +6,7 @@
     <property name="run" value="#{jobParameters['run']}"/>
     <property name="database" value="#{jobParameters['database']}"/>
   </properties>
-  <step id="rollback">
+  <step id="exchange">
     <batchlet ref="rollbackBatchlet"/>
   </step>
 </job>

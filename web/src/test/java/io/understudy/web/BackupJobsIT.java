@@ -118,10 +118,10 @@ class BackupJobsIT {
         run(beta, Kind.DRILL);
         assertExecutions("verify", "drill FAILED", "drill");
 
-        FailingSteps.NEXT.add("rollback/rollback");
+        FailingSteps.NEXT.add("rollback/exchange");
         run(beta, Kind.BACK);
         assertEquals(List.of(), List.copyOf(FailingSteps.NEXT));
-        assertExecutions("rollback", "rollback");
+        assertExecutions("rollback", "exchange");
         assertEquals(1, rows("beta"));
     }
 

@@ -125,6 +125,7 @@ class PhraseTest {
             List<Path> sources =
                     all.filter(file -> file.toString().endsWith(".java"))
                             .filter(file -> file.toString().contains("/src/main/java/"))
+                            .filter(file -> !file.toString().contains("/target/"))
                             .toList();
             assertTrue(sources.size() > 500, () -> "only " + sources.size() + " sources");
             return sources;

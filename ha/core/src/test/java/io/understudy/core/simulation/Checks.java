@@ -17,6 +17,7 @@ import io.understudy.core.recovery.Replication;
 import io.understudy.core.recovery.Situation;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
+import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -101,8 +102,11 @@ final class Checks {
                         .anyMatch(
                                 e ->
                                         e instanceof Effect.Tell t
-                                                && "not renewed in time"
-                                                        .equals(t.details().get("why")));
+                                                && t.why()
+                                                        .equals(
+                                                                Optional.of(
+                                                                        Phrase.of(
+                                                                                "heard.not-renewed"))));
         boolean paused = now - node.decidedAt > 250_000_000L || event instanceof Event.GuardFroze;
         if (silenced
                 && before.phase() == Phase.ACTIVE
@@ -183,7 +187,10 @@ final class Checks {
                                 e ->
                                         e instanceof Effect.Tell t
                                                 && t.code() == EventCode.SERVICE_FAILED
-                                                && "radius".equals(t.details().get("why")));
+                                                && t.why()
+                                                        .equals(
+                                                                Optional.of(
+                                                                        Phrase.plain("radius"))));
         boolean back =
                 before.ledger()
                         .filter(entry -> entry.reason().name().endsWith("CRITICAL_SERVICE_DOWN"))

@@ -124,7 +124,7 @@ class LaneTest {
         assertEquals(
                 Optional.of("DATABASE_STOP was FAILED"), nextEnd().problem().map(Phrase::toString));
         lane.execute(step(2, Step.DATABASE_PRIMARY));
-        assertEquals(Optional.of("the port is taken"), nextEnd().problem());
+        assertEquals(Optional.of("the port is taken"), nextEnd().problem().map(Phrase::toString));
         lane.execute(step(3, Step.DATABASE_STANDBY));
         String unexpected = nextEnd().problem().orElseThrow().toString();
         assertTrue(unexpected.contains("this node's log"), unexpected);

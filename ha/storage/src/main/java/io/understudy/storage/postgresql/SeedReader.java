@@ -40,8 +40,19 @@ public final class SeedReader {
     static final class NoSpaceException extends PhrasedIOException {
         private static final long serialVersionUID = 1L;
 
-        NoSpaceException(Phrase message) {
-            super(new Failure(message, Phrase.of("backup.free-space")), null);
+        /** The cause with the advice for a node that has replicas. */
+        final transient Phrase forReplica;
+
+        NoSpaceException(Path directory, long needed, long usable) {
+            super(
+                    new Failure(
+                            Phrase.of(
+                                    "heard.backup-no-space", directory, usable >> 20, needed >> 20),
+                            Phrase.of("backup.free-space")),
+                    null);
+            forReplica =
+                    Phrase.of(
+                            "storage.no-space", needed / 1_000_000, directory, usable / 1_000_000);
         }
     }
 
@@ -155,12 +166,7 @@ public final class SeedReader {
         long usable = Files.getFileStore(directory).getUsableSpace();
         long needed = CopyDirectory.spaceFor(total);
         if (usable < needed) {
-            throw new NoSpaceException(
-                    Phrase.of(
-                            "storage.no-space",
-                            needed / 1_000_000,
-                            directory.getParent(),
-                            usable / 1_000_000));
+            throw new NoSpaceException(directory.getParent(), needed, usable);
         }
     }
 

@@ -306,11 +306,14 @@ final class StandbyCommand {
                     .read(stream);
         } catch (IOException e) {
             gate.checkNotCut();
-            if (e instanceof SeedReader.NoSpaceException) {
+            Phrase why = Phrase.cause(e);
+            if (e instanceof SeedReader.NoSpaceException full) {
+                why = full.forReplica;
                 directory.dropExpendable(0);
                 SplitCopies.setAsideMarked(directory.root().getParent());
             }
-            throw new DatabaseException("storage.not-copied-from", place, upstream.node(), e);
+            throw new DatabaseException(
+                    Phrase.of("storage.not-copied-from", place, upstream.node(), why), e);
         } finally {
             reading = Optional.empty();
         }

@@ -247,7 +247,7 @@ class RestoreClusterCommandTest {
 
     @Test
     void aTruncatedArchiveLeavesNoDirectory() throws IOException {
-        byte[] noise = new byte[400_000];
+        byte[] noise = new byte[3_000_000];
         new Random(1).nextBytes(noise);
         Passphrase passphrase = Passphrase.of("correct horse battery");
         Path archive = directory.resolve("archive");
@@ -259,7 +259,7 @@ class RestoreClusterCommandTest {
                     reader.manifest(),
                     writer -> writer.add("events/1.jsonl", entry -> entry.write(noise)));
         }
-        Files.write(archive, Arrays.copyOf(out.toByteArray(), 300_000));
+        Files.write(archive, Arrays.copyOf(out.toByteArray(), 2_000_000));
         assertEquals(1, run(terminal, "restore", "--no-start", "--no-wait"));
         assertTrue(terminal.out().contains("Backup of the cluster"), terminal.out());
         assertFalse(Files.exists(directory.resolve("alpha")));
