@@ -13,6 +13,10 @@
   <description>Whole clusters: several JVMs, real databases, real clients.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-json</artifactId>
+    </dependency>
     <!-- Only for the order of the reactor: the tests start what target/dist holds. -->
     <dependency>
       <groupId>io.understudy</groupId>

@@ -22,7 +22,8 @@ public final class BlockOutputStream extends OutputStream {
     /**
      * @param key 32 bytes that encrypt this stream only
      */
-    public BlockOutputStream(OutputStream out, byte[] key) {
+    public BlockOutputStream(OutputStream out, byte[] key) throws IOException {
+        ZstdLibrary.load();
         this.out = out;
         encoder = new BlockEncoder(Optional.of(new BlockCipher(NAME, key)));
     }

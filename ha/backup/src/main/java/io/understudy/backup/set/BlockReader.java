@@ -17,7 +17,8 @@ public final class BlockReader implements AutoCloseable {
     private final byte[] raw = new byte[Block.RAW];
     private int number;
 
-    public BlockReader(InputStream in, byte[] key) {
+    public BlockReader(InputStream in, byte[] key) throws IOException {
+        ZstdLibrary.load();
         this.in = new DataInputStream(in);
         decoder =
                 new BlockDecoder(
