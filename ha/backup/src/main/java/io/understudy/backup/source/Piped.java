@@ -58,7 +58,7 @@ final class Piped<T> implements AutoCloseable {
             return task.get(END.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new EngineException(
-                    what.apply(Phrase.plain(String.valueOf(e.getCause().getMessage()))),
+                    what.apply(Phrase.cause(e.getCause())),
                     Phrase.of("heard.do-both-disks"),
                     e.getCause());
         } catch (TimeoutException e) {

@@ -82,7 +82,6 @@ public record Emergencies(
             return new RefusedException(
                     ErrorCode.REFUSED, Phrase.cause(cause), Phrase.of("start-every-member-or"));
         }
-        return new RefusedException(
-                ErrorCode.OUTCOME_UNKNOWN, Phrase.plain(String.valueOf(cause.getMessage())));
+        return new RefusedException(ErrorCode.OUTCOME_UNKNOWN, Phrase.cause(cause));
     }
 }
