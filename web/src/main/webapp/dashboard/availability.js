@@ -4,7 +4,7 @@ import { h, morph } from "../page/dom.js";
 import { save } from "../page/form.js";
 import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { ask } from "../page/node.js";
-import { heard, number, t } from "../page/text.js";
+import { message, number, t } from "../page/text.js";
 import { createChart } from "./chart.js";
 import { dateAndTime, formatTime, hint, state, table } from "./format.js";
 import { dayTable, downtimeChart, instanceTable, outageTable, reportPath, summary } from "./uptime.js";
@@ -52,7 +52,7 @@ function verificationTable({ verifications }) {
   return verifications.length === 0 ? hint(t("availability.no-verifications"))
     : table(["dashboard.time", "availability.backup", "availability.node", "availability.result"], verifications.map((one) => [
       dateAndTime(one.time), [h("div", {}, one.instance ?? t("dashboard.cluster-backup")), hint(one.backup)], one.node,
-      [one.passed ? state("good", t("availability.passed")) : state("alarm", t("availability.failed")), one.problem && hint(heard(one.problem))],
+      [one.passed ? state("good", t("availability.passed")) : state("alarm", t("availability.failed")), one.problem && hint(message(one))],
     ]));
 }
 

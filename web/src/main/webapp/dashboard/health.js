@@ -1,7 +1,7 @@
 // The dashboard's views of the present state: services by node, and replicas.
 
 import { h } from "../page/dom.js";
-import { bytes, duration, heard, number, t, word } from "../page/text.js";
+import { bytes, duration, message, number, t, word } from "../page/text.js";
 import { hint, state, table } from "./format.js";
 
 /**

@@ -8,7 +8,7 @@ import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { ask, isSignedIn } from "./node.js";
 import { badge } from "./parts.js";
-import { clock, t } from "./text.js";
+import { clock, message, t } from "./text.js";
 
 const WARN_DAYS = 30;
 const ALARM_DAYS = 3;
@@ -40,7 +40,7 @@ function fact(label, ...said) {
 function certificate(one) {
   return h("section", { class: "card certificate", "data-key": one.node, "aria-label": one.node },
     h("h2", {}, one.node, " ", one.sha256 && left(one)),
-    one.problem && h("p", { class: "problem" }, one.problem),
+    one.problem && h("p", { class: "problem" }, message(one)),
     one.sha256 ? [
       h("p", {}, t(one.own ? "certificates.own" : "certificates.cluster")),
       one.own && one.daysLeft < WARN_DAYS && h("p", { class: "because" }, t("certificates.ends")),

@@ -3,7 +3,7 @@
 import { withCommands } from "./command.js";
 import { h } from "./dom.js";
 import { badge, cell, head } from "./parts.js";
-import { bytes, duration, heard, minute, number, t, word } from "./text.js";
+import { bytes, duration, message, minute, number, t, word } from "./text.js";
 
 const LEVELS = { GOOD: "good", LATE: "warn", NONE: "warn", OFF: "quiet" };
 
@@ -121,10 +121,10 @@ function line(told, database) {
   return h("tr", { "data-key": database.name },
     cell("databases.name", h("strong", {}, database.name), " ", h("small", {}, database.engine?.toLowerCase())),
     cell("copies.state", age, running && progress(part), part?.state === "FAILED" && [
-      h("p", { class: "problem" }, heard(part.problem)), part.next && h("p", {}, t("next.label"), ": ", withCommands(heard(part.next)))],
+      h("p", { class: "problem" }, message(part)), part.next && h("p", {}, t("next.label"), ": ", withCommands(message(part, "next")))],
     database.copies.map((copy) => [
       copy.waitingSet && copy.node !== told.active && h("span", { class: "because" }, t("copies.waits", { node: copy.node })),
-      copy.drill && !copy.drill.passed && h("p", { class: "problem" }, t("copies.drill-failed"), " ", heard(copy.drill.problem))])),
+      copy.drill && !copy.drill.passed && h("p", { class: "problem" }, t("copies.drill-failed"), " ", message(copy.drill))])),
     cell("copies.kept", h("small", {}, database.copies.map((copy) =>
       t("copies.sets", { node: copy.node, number: number(copy.sets) })).join(" · "))));
 }

@@ -2,7 +2,7 @@
 
 import { h } from "./dom.js";
 import { badge, cell, head } from "./parts.js";
-import { duration, heard, number, t, word } from "./text.js";
+import { duration, message, number, t, word } from "./text.js";
 
 /**
  * @typedef {{ path: string, node: string, role: string, current: boolean, lagSeconds?: number | null,
@@ -33,6 +33,6 @@ export function directoryTable(directories) {
         typeof directory.entries === "number" && h("small", {}, t("files.entries", { count: number(directory.entries) }))),
       cell("services.node", directory.node),
       cell("databases.role", badge(directorySeverity(directory), word("role", directory.role)),
-        directory.problem && h("p", { class: "problem" }, heard(directory.problem))),
+        directory.problem && h("p", { class: "problem" }, message(directory))),
       cell("databases.lag", directory.role === "PRIMARY" ? directoryLag(directory) : "–")))));
 }

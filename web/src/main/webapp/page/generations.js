@@ -14,7 +14,7 @@ import { hideWhatIsNotAllowed } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
 import { severity } from "./situation.js";
-import { bytes, clock, duration, heard, minute, number, said, t, word } from "./text.js";
+import { bytes, clock, duration, message, minute, number, said, t, word } from "./text.js";
 
 const SHOWN = 14;
 // What did not begin is told of for two weeks.
@@ -131,7 +131,7 @@ function partLine(run, part) {
       part.state === "RUNNING" && part.bytes > 0 && h("small", {}, part.ofBytes
         ? t("generations.of", { done: bytes(part.bytes), all: bytes(part.ofBytes) }) : bytes(part.bytes)),
       part.state === "RUNNING" && expected && h("small", {}, " ", t("generations.last-time", { time: expected })),
-      part.problem && h("p", { class: "problem" }, heard(part.problem), " ", part.next && withCommands(heard(part.next)))),
+      part.problem && h("p", { class: "problem" }, message(part), " ", part.next && withCommands(message(part, "next")))),
     cell("generations.so-far", part.passed.length === 0 ? "–"
       : h("ol", { class: "passed" }, part.passed.map((step) => stepLine(step, lastTime(step.step))))));
 }
@@ -174,7 +174,7 @@ function trial(sets) {
   const bad = drills.find((drill) => !drill.passed);
   const live = sets.flat().find((set) => set.restored);
   const real = drills.filter((drill) => drill.passed && drill.millis > 0).at(0);
-  return bad ? [badge("warn", t("generations.untrue")), " ", h("small", {}, bad.problem && heard(bad.problem))]
+  return bad ? [badge("warn", t("generations.untrue")), " ", h("small", {}, bad.problem && message(bad))]
     : live ? badge("good", t("generations.live", { node: live.node }))
       : real ? [badge("good", t("generations.true")), " ", h("small", {}, minute(real.time))]
         : drills.length > 0 ? badge("good", t("generations.was-live")) : h("small", {}, t("generations.untried"));
@@ -230,8 +230,8 @@ function troubles() {
         h("p", {}, h("strong", {}, t("generations.failure", {
           time: minute(run.begun), database: part.database, action: t(`action.${run.kind}`),
         })), " ", mended && badge("good", t("generations.mended", { time: minute(mended.begun) }))),
-        h("p", { class: mended ? null : "problem" }, heard(part.problem)),
-        part.next && !mended && h("p", {}, t("next.label"), ": ", withCommands(heard(part.next))));
+        h("p", { class: mended ? null : "problem" }, message(part)),
+        part.next && !mended && h("p", {}, t("next.label"), ": ", withCommands(message(part, "next"))));
     }), model.missed.map((event) => h("li", { "data-key": `event-${event.number}` }, h("p", {}, eventText(event))))));
 }
 

@@ -5,7 +5,7 @@ import { h } from "./dom.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { sign } from "./parts.js";
-import { both, duration, minute, t, word } from "./text.js";
+import { both, duration, message, minute, t, word } from "./text.js";
 
 // The line that was shown once stays in sight of whoever asked for it, for as long as it is the newest: the node tells the line
 // only with the password.
@@ -68,7 +68,7 @@ export function invitationCard(members, invitation) {
       h("p", { class: "label" }, t("pairing.until", { time: minute(invitation.until), span: duration(invitation.leftMillis / 1000) })),
     ] : missing.length > 0 && [
       h("p", {}, t("pairing.missing", { names })),
-      invitation?.problem && h("p", { class: "problem" }, invitation.problem),
+      invitation?.problem && h("p", { class: "problem" }, message(invitation)),
       may("member.change") ? h("p", { class: "actions" }, h("button", { type: "button", class: "main", "data-what": "invite" }, t("pairing.invite")))
         : h("p", { class: "label" }, t("pairing.not-yours")),
     ],

@@ -7,7 +7,7 @@ import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { badge, fact } from "./parts.js";
-import { both, heard, millis, t } from "./text.js";
+import { both, message, millis, t } from "./text.js";
 
 const ACCESS = ["version", "community", "user", "authentication", "password", "privacy", "privacy-password"];
 const FIELDS = {
@@ -91,7 +91,7 @@ function agent() {
     h("h2", {}, t("notices.agent")),
     h("p", {}, t("notices.agent-why")),
     h("dl", {}, model.view.agents.map((one) => h("div", {}, h("dt", {}, one.node), h("dd", {},
-      one.address ? h("code", {}, `udp:${one.address}`) : t("notices.agent-off"), one.problem && h("p", { class: "problem" }, heard(one.problem)),
+      one.address ? h("code", {}, `udp:${one.address}`) : t("notices.agent-off"), one.problem && h("p", { class: "problem" }, message(one)),
       h("p", { class: "label" }, t("notices.engine"), " ", h("code", { class: "print" }, `0x${one.engine}`)))))),
     may("notices.change") && h("p", { class: "actions" }, button("notices.change", "agent"),
       model.view.settings.agent && button("notices.remove", "no-agent")));

@@ -4,7 +4,7 @@ import { directorySeverity, directoryTable } from "./directories.js";
 import { h } from "./dom.js";
 import { may } from "./me.js";
 import { badge, cell, head, sign } from "./parts.js";
-import { bytes, clock, duration, heard, millis, number, t, word } from "./text.js";
+import { bytes, clock, duration, message, millis, number, t, word } from "./text.js";
 
 const SERVICE = { RUNNING: "good", STARTING: "busy", STOPPED: "quiet" };
 const DATABASE = { PRIMARY: "good", STANDBY: "good", RESYNCING: "busy", STOPPED: "quiet" };
@@ -47,7 +47,7 @@ function table(services, view, instance) {
       cell("services.condition",
         badge(service.severity, word("condition", service.byHand ? "STOPPED_BY_HAND" : service.condition)),
         service.restarts > 0 && [" ", h("small", {}, t("services.restarts", { count: number(service.restarts) }))],
-        service.problem && !service.byHand && h("p", { class: "problem" }, heard(service.problem)),
+        service.problem && !service.byHand && h("p", { class: "problem" }, message(service)),
         service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", message(service, "lastEnding"))),
       cell("services.use", h("small", {}, use(service).join(" · ") || "–")),
       cell("services.do", buttons(service, view, instance))))));
@@ -90,7 +90,7 @@ function databaseTable(databases) {
       cell("databases.role", badge(database.severity, word("role", database.role)), " ",
         database.role === "PRIMARY" && h("small", {}, word("replication", database.replication), ", ",
           t(database.standbyAttached ? "databases.attached" : "databases.detached")),
-        database.problem && h("p", { class: "problem" }, heard(database.problem))),
+        database.problem && h("p", { class: "problem" }, message(database))),
       cell("databases.lag", progress(database))))));
 }
 
