@@ -13,6 +13,7 @@ import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.json.Json;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.text.Phrase;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.copy.CopySamples;
 import io.understudy.web.node.Pair;
@@ -20,6 +21,7 @@ import io.understudy.web.text.Texts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -311,5 +313,26 @@ class CopyPagesTest {
         assertTrue(group.contains("schedule=30 4 * * sat"), group);
         assertTrue(group.contains("transfer=false"), group);
         browser.until("document.querySelector('[data-what=apply]').disabled");
+    }
+
+    @Test
+    void aFailedBackupReadsInChinese() throws Exception {
+        visit("copies.html");
+        browser.language("zh-CN");
+        try {
+            browser.until(
+                    "document.querySelector('[data-key=troubles]')?.textContent.includes('/srv/copies')");
+            String shown = text("[data-key=troubles]");
+            assertTrue(
+                    shown.contains(
+                            Phrase.of("heard.copy-disk-full", "/srv/copies", "12 MB")
+                                    .in(Locale.CHINA)),
+                    shown);
+            assertTrue(shown.contains(Phrase.of("heard.do-make-room").in(Locale.CHINA)), shown);
+            browser.value("document.querySelector('[data-key=troubles]').scrollIntoView()");
+            browser.look("copies-troubles-zh-CN");
+        } finally {
+            browser.language("en");
+        }
     }
 }

@@ -75,8 +75,8 @@ public final class CopySamples {
                 null,
                 null,
                 null,
-                Phrase.plain("The disk of /srv/copies is full: 12 MB are free."),
-                Phrase.plain("Make room there, or let 'keep' be smaller."),
+                Phrase.of("heard.copy-disk-full", "/srv/copies", "12 MB"),
+                Phrase.of("heard.do-make-room"),
                 List.of(new Passed("DUMPING", "alpha", 14_000, 300 * MEGABYTE)));
     }
 

@@ -78,13 +78,13 @@ final class MariaTrouble {
                 mend(access, reason.code(), reason.said()));
     }
 
-    private static String server(Access access) {
-        return "MariaDB at " + access.host() + ":" + access.port();
+    private static Phrase server(Access access) {
+        return Phrase.of("backup.server-at", "MariaDB", access.host(), access.port());
     }
 
     /** Returns what the server does not grant at all; empty: it is something else. */
     private static Optional<Phrase> refusal(Access access, int code) {
-        String server = server(access);
+        Phrase server = server(access);
         return switch (code) {
             case MISSING_DATABASE ->
                     Optional.of(Phrase.of("heard.copy-no-database", access.database(), server));

@@ -54,7 +54,7 @@ final class PostgresTrouble {
     /** Says what a server complained of. */
     static EngineException of(Access access, SQLException e) {
         String state = e.getSQLState() == null ? "" : e.getSQLState();
-        String server = "PostgreSQL at " + access.host() + ":" + access.port();
+        Phrase server = Phrase.of("backup.server-at", "PostgreSQL", access.host(), access.port());
         String user = access.user();
         if (state.equals("28P01") || state.equals("08004")) {
             return new EngineException(

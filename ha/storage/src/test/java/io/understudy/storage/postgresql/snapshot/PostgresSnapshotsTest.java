@@ -151,7 +151,7 @@ class PostgresSnapshotsTest extends SnapshotsContract {
                 load.content().write(all);
                 EngineException said = assertThrows(EngineException.class, load::finish);
                 assertTrue(said.getMessage().contains("role \"passing\""), said::getMessage);
-                assertEquals("Create that role on this node too.", said.next());
+                assertEquals("Create that role on this node too.", said.next().toString());
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.understudy.storage.snapshot.server;
 
+import io.understudy.storage.postgresql.PostgresEngine;
+import io.understudy.storage.postgresql.snapshot.PostgresSnapshots;
 import io.understudy.storage.snapshot.Access;
 import io.understudy.storage.snapshot.Beside;
 import io.understudy.storage.snapshot.Snapshots;
@@ -53,8 +55,11 @@ public final class Restless {
     /** Reads the engine's class and the access, a line each. */
     public static void main(String[] arguments) throws Exception {
         var in = new java.io.BufferedReader(new java.io.InputStreamReader(System.in));
+        Class<?> type = Class.forName(in.readLine());
         Snapshots engine =
-                (Snapshots) Class.forName(in.readLine()).getDeclaredConstructor().newInstance();
+                type == PostgresSnapshots.class
+                        ? new PostgresEngine().snapshots()
+                        : (Snapshots) type.getDeclaredConstructor().newInstance();
         Access access =
                 new Access(
                         in.readLine(),
