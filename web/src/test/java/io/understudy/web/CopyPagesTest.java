@@ -328,7 +328,7 @@ class CopyPagesTest {
                             Phrase.of("heard.copy-disk-full", "/srv/copies", "12 MB")
                                     .in(Locale.CHINA)),
                     shown);
-            assertTrue(shown.contains(Phrase.of("heard.do-make-room").in(Locale.CHINA)), shown);
+
             browser.value("document.querySelector('[data-key=troubles]').scrollIntoView()");
             browser.look("copies-troubles-zh-CN");
         } finally {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
  *
  * @param closed what is closed in the end, the newest first
  */
-public record ColdComponents(
+record ColdComponents(
         Places places,
         RunScheduler scheduler,
         ReceivedSets arrivals,
