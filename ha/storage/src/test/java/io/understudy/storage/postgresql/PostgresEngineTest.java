@@ -19,6 +19,8 @@ import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.storage.snapshot.Sql;
 import io.understudy.text.Phrase;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -243,14 +245,16 @@ class PostgresEngineTest {
     @Test
     void goesOnWithTheFirstDatabaseWhereItsCreationWasCut() throws Exception {
         Epoch later = new Epoch(3);
-        assertThrows(
-                DatabaseException.class,
-                () ->
-                        alpha.engine.primary(
-                                new Epoch(2),
-                                ReplicationMode.ASYNCHRONOUS,
-                                true,
-                                Duration.ofMillis(50)));
+        try (ServerSocket taken = new ServerSocket()) {
+            taken.bind(
+                    new InetSocketAddress(
+                            alpha.engine.access().host(), alpha.engine.access().port()));
+            assertThrows(
+                    DatabaseException.class,
+                    () ->
+                            alpha.engine.primary(
+                                    new Epoch(2), ReplicationMode.ASYNCHRONOUS, true, LIMIT));
+        }
         // The tenure that created is over; the next one finds an entry in the ledger.
         alpha.engine.primary(later, ReplicationMode.ASYNCHRONOUS, false, LIMIT);
         assertEquals(DatabaseRole.PRIMARY, alpha.engine.observe().role());
