@@ -60,6 +60,13 @@
     </dependency>
     <dependency>
       <groupId>io.understudy</groupId>
+      <artifactId>understudy-host</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
       <artifactId>understudy-test-support</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,4 +1,4 @@
-// The Cluster backup page: loads its data and runs its actions.
+// The Backups page: loads its data and runs its actions.
 
 import { buttons, openDialog } from "../page/dialog.js";
 import { h, morph } from "../page/dom.js";
@@ -8,7 +8,9 @@ import { may } from "../page/me.js";
 import { Refusal, isSignedIn } from "../page/node.js";
 import { download, request } from "../page/request.js";
 import { t } from "../page/text.js";
+import { coverageCard, nameOf } from "./coverage.js";
 import { askPassphrase } from "./passphrase.js";
+import { askReplace, askRestore, restoredCard } from "./recovery.js";
 import { ScheduleForm } from "./schedule.js";
 import { archiveCard, restoreCard, runNote, statusBanner } from "./sections.js";
 
@@ -17,6 +19,7 @@ import { archiveCard, restoreCard, runNote, statusBanner } from "./sections.js";
  * @property {import("./status.js").Status | null} status
  * @property {import("./sections.js").Archives | null} list
  * @property {import("./status.js").Run | null} run the last one that was started on this page
+ * @property {{ runs: import("./status.js").Run[], restored: import("./recovery.js").Restored[] } | null} activity
  * @property {string | null} silent why the data could not be loaded
  * @property {string | null} problem why the last action failed
  */
@@ -25,7 +28,7 @@ const POLL_MILLIS = 1000;
 const IDLE_POLLS = 5;
 
 /** @returns {Model} */
-const emptyModel = () => ({ status: null, list: null, run: null, silent: null, problem: null });
+const emptyModel = () => ({ status: null, list: null, activity: null, run: null, silent: null, problem: null });
 
 let model = emptyModel();
 /** @type {Set<string>} */
@@ -35,7 +38,10 @@ const schedule = new ScheduleForm(draw, refresh);
 /** @param {string} name */
 const pathOf = (name) => `cluster-backup/archives/${encodeURIComponent(name)}`;
 
-const running = () => model.run?.state === "RUNNING" ? model.run : model.status?.running;
+/** @param {string} id */
+const restoredPath = (id) => `cluster-backup/restores/${encodeURIComponent(id)}`;
+
+const running = () => model.run?.state === "RUNNING" ? model.run : model.status?.running ?? model.activity?.runs.find(({ state }) => state === "RUNNING");
 
 function draw() {
   document.getElementById("name")?.replaceChildren(t("clusterbackup.title"));
@@ -43,16 +49,18 @@ function draw() {
   if (!isSignedIn()) {
     return;
   }
-  const { status, list, silent } = model;
+  const { status, list, activity, silent } = model;
   const busy = Boolean(running());
   // The banner already reports a failed backup.
   const run = running() ?? (model.run?.id === status?.lastFailure?.id && status?.state === "FAILED" ? null : model.run);
   morph(document.getElementById("all"), h("main", { id: "all" },
     status ? statusBanner(status, busy) : !silent && loading(),
     h("div", { class: "notes", role: "status", "data-key": "notes" }, complaints(model), run && runNote(run)),
+    activity?.restored.map((restored) => restoredCard(restored, busy)),
+    status && coverageCard(status, busy),
     list && archiveCard(list, busy, downloads),
     schedule.render(),
-    status && restoreCard(list?.archives[0]?.name)));
+    status && restoreCard(status.offSite, list?.archives[0]?.name)));
 }
 
 async function refreshRun() {
@@ -74,6 +82,8 @@ async function refreshRun() {
 async function refresh() {
   try {
     await refreshRun();
+    // First, because it has the node ask the others.
+    model.activity = may("backup.read") ? await request("GET", "cluster-backup/activity") : null;
     model.status = await request("GET", "cluster-backup");
     if (may("backup.read")) {
       [model.list, schedule.stored] = await Promise.all([request("GET", "cluster-backup/archives"), request("GET", "cluster-backup/schedule")]);
@@ -128,6 +138,21 @@ const ACTIONS = {
     title: t("clusterbackup.verify-title"), text: t("clusterbackup.verify-about", { archive: name }), confirm: t("clusterbackup.verify"),
     isNew: false, hasDefault: hasDefault(),
   }, (body) => startRun(`${pathOf(name)}/verify`, body)),
+  restore: (database) => askRestore({
+    database, windows: model.status?.stores.find((store) => nameOf(store) === database)?.windows ?? [], hasDefault: hasDefault(),
+  }, (body) => startRun("cluster-backup/restores", body)),
+  replace: (id) => {
+    const restored = model.activity?.restored.find((one) => one.id === id);
+    return restored && askReplace(restored, () => attempt(() => startRun(`${restoredPath(id)}/replace`, {})));
+  },
+  discard: (id) => attempt(async () => {
+    await request("DELETE", restoredPath(id));
+    model.run = null;
+  }),
+  drill: () => askPassphrase({
+    title: t("clusterbackup.drill-title"), text: t("clusterbackup.drill-about"), confirm: t("clusterbackup.drill"), isNew: false, hasDefault: hasDefault(),
+  }, (body) => startRun("cluster-backup/drills", body)),
+  compare: (instance) => attempt(() => startRun("cluster-backup/content-checks", { instance })),
   download: (name) => attempt(() => {
     downloads.add(name);
     draw();

@@ -1,4 +1,4 @@
-// The form for the schedule, directory, retention and passphrase of cluster backups.
+// The form for the schedule, places, retention and passphrase of cluster backups.
 
 import { h } from "../page/dom.js";
 import { errorsOf, field, focusFirstError, formErrors, onEdit, onSubmit, passwordInput, select, textInput } from "../page/field.js";
@@ -10,11 +10,12 @@ import { MIN_LENGTH, mismatch } from "./passphrase.js";
 
 /**
  * @import { FieldError } from "../page/field.js"
- * @typedef {{ schedule: string, directory: string, keep: number, passphraseSet: boolean }} Schedule
+ * @typedef {{ schedule: string, directory: string, keep: number, passphraseSet: boolean, offSite: string, offSiteKeep: number,
+ *   pointInTime: boolean, drill: string, compare: string }} Schedule
  */
 
 const FORM = "backup-schedule";
-const FIELDS = ["schedule", "directory", "keep", "passphrase", "repeat"];
+const FIELDS = ["schedule", "directory", "keep", "passphrase", "repeat", "offSite", "rcloneConfig", "offSiteKeep", "pointInTime", "drill", "compare"];
 
 /** @type {Record<string, string>} The frequencies, each with the value that it starts with. */
 const FREQUENCIES = { off: "off", daily: "02:30", every: "6h", cron: "30 2 * * sun" };
@@ -25,6 +26,8 @@ function parse(schedule) {
   const frequency = schedule === "off" ? "off" : interval ? "every" : /^\d\d?:\d\d$/.test(schedule) ? "daily" : "cron";
   return { frequency, schedule: interval ?? schedule };
 }
+
+const chosenFile = () => /** @type {HTMLInputElement | null} */ (document.getElementById("field-rcloneConfig"))?.files?.[0];
 
 export class ScheduleForm {
   /** @type {Schedule | null} */
@@ -64,13 +67,14 @@ export class ScheduleForm {
 
   /** @returns {Record<string, string>} */
   get #values() {
-    const { schedule = "off", directory = "", keep = "" } = this.stored ?? {};
-    return { ...parse(schedule), directory, keep: String(keep), ...this.#edits };
+    const { schedule = "off", offSite = "off", ...others } = this.stored ?? {};
+    const texts = Object.fromEntries(Object.entries(others).map(([name, value]) => [name, String(value)]));
+    return { ...texts, ...parse(schedule), offSite: offSite === "off" ? "" : offSite, ...this.#edits };
   }
 
   /** Sends only the edited fields, so that it does not undo another user's change of the others. */
   async #save() {
-    const { directory, keep, passphrase = "", repeat = "" } = this.#edits;
+    const { directory, keep, offSite, rcloneConfig, offSiteKeep, pointInTime, drill, compare, passphrase = "", repeat = "" } = this.#edits;
     const { frequency, schedule } = this.#values;
     const written = `${frequency === "every" ? "every " : ""}${schedule.normalize("NFKC").trim()}`;
     this.#errors = mismatch(passphrase, repeat, "repeat");
@@ -81,6 +85,8 @@ export class ScheduleForm {
         this.stored = await request("PUT", "cluster-backup/schedule", {
           schedule: "schedule" in this.#edits ? written : undefined, directory: directory?.trim(),
           keep: keep === undefined ? undefined : Number(keep), passphrase: passphrase || undefined,
+          offSite, rcloneConfig: rcloneConfig && await chosenFile()?.text(), offSiteKeep: offSiteKeep === undefined ? undefined : Number(offSiteKeep),
+          pointInTime: pointInTime === undefined ? undefined : pointInTime === "true", drill, compare,
         });
         this.reset();
         this.#saved = true;
@@ -96,7 +102,7 @@ export class ScheduleForm {
 
   /** @param {Schedule} stored */
   #fields({ passphraseSet }) {
-    const { frequency, schedule, directory, keep } = this.#values;
+    const { frequency, schedule, directory, keep, offSite, offSiteKeep, pointInTime, drill, compare } = this.#values;
     const errors = this.#errors;
     const required = frequency !== "off" && !passphraseSet;
     return [
@@ -110,6 +116,16 @@ export class ScheduleForm {
           textInput(keep, { type: "number", required: true, min: 1, max: 1000 })),
         field({ name: "directory", label: t("clusterbackup.directory"), hint: t("clusterbackup.directory-hint"), errors },
           textInput(directory, { required: true }))),
+      h("div", { class: "fields" },
+        field({ name: "offSite", label: t("clusterbackup.target"), hint: t("clusterbackup.target-hint"), errors }, textInput(offSite)),
+        offSite && field({ name: "rcloneConfig", label: t("clusterbackup.rclone"), hint: t("clusterbackup.rclone-hint"), errors }, h("input", { type: "file" })),
+        offSite && field({ name: "offSiteKeep", label: t("clusterbackup.off-site-keep"), hint: t("clusterbackup.off-site-keep-hint"), errors },
+          textInput(offSiteKeep, { type: "number", required: true, min: 0, max: 1000 }))),
+      h("div", { class: "fields" },
+        field({ name: "pointInTime", label: t("clusterbackup.windows"), hint: t("clusterbackup.point-in-time-hint"), errors },
+          select([["false", t("clusterbackup.frequency-off")], ["true", t("clusterbackup.on")]], pointInTime)),
+        field({ name: "drill", label: t("clusterbackup.drill-title"), hint: t("clusterbackup.when-hint"), errors }, textInput(drill, { required: true })),
+        field({ name: "compare", label: t("clusterbackup.standby"), hint: t("clusterbackup.when-hint"), errors }, textInput(compare, { required: true }))),
       may("backup.manage") && h("div", { class: "fields" },
         field({
           name: "passphrase", label: t("clusterbackup.passphrase"), errors,
@@ -121,7 +137,8 @@ export class ScheduleForm {
 
   render() {
     const title = t("clusterbackup.schedule");
-    const shown = this.#values.frequency === "off" ? FIELDS.slice(1) : FIELDS;
+    const { frequency, offSite } = this.#values;
+    const shown = FIELDS.filter((name) => (frequency !== "off" || name !== "schedule") && (offSite || !["rcloneConfig", "offSiteKeep"].includes(name)));
     return this.stored && h("form", { id: FORM, class: "card settings", "data-key": FORM, "aria-label": title },
       h("h2", {}, title),
       h("fieldset", { "data-key": "fields", disabled: this.#busy || !may("backup.manage") }, this.#fields(this.stored)),

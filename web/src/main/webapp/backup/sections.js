@@ -1,16 +1,16 @@
-// The sections of the Cluster backup page that only display data.
+// The sections of the Backups page that only display data.
 
 import { commandBlock, withCommands } from "../page/command.js";
 import { h } from "../page/dom.js";
 import { may } from "../page/me.js";
 import { cell, head, sign } from "../page/parts.js";
-import { both, bytes, minute, t } from "../page/text.js";
+import { both, bytes, has, minute, t } from "../page/text.js";
 import { headline } from "./status.js";
 
 /**
  * @import { Run, Status } from "./status.js"
  * @typedef {{ name: string, node: string, path: string, bytes: number, created: string, scheduled: boolean }} Archive
- * @typedef {{ archives: Archive[], unreachable: string[] }} Archives
+ * @typedef {{ archives: Archive[], unreachable: string[], offSite: Archive[] }} Archives
  */
 
 /**
@@ -18,7 +18,7 @@ import { headline } from "./status.js";
  * @param {string} label a text key
  * @param {object} attributes
  */
-const button = (action, label, attributes) => h("button", { type: "button", "data-backup": action, ...attributes }, t(label));
+export const button = (action, label, attributes) => h("button", { type: "button", "data-backup": action, ...attributes }, t(label));
 
 /** @param {string[] | undefined} warnings */
 const warningLines = (warnings) => warnings?.map((warning) => h("p", { class: "because" }, warning));
@@ -28,27 +28,29 @@ const warningLines = (warnings) => warnings?.map((warning) => h("p", { class: "b
  * @param {boolean} busy whether a backup or verification is running
  */
 export function statusBanner(status, busy) {
-  const { state, lastFailure, lastSuccess, nextRun } = status;
-  const tone = state === "OK" ? "good" : "warn";
+  const { state, lastFailure, lastSuccess, nextRun, problems, stores } = status;
+  const tone = state === "OK" && problems.length === 0 ? "good" : "warn";
   return h("section", { id: "backup-status", class: `banner ${tone}`, "data-key": "status" }, sign(tone),
     h("div", {},
       h("h2", {}, headline(status)),
       state === "FAILED" ? [
         h("p", {}, lastFailure?.error, " ", withCommands(lastFailure?.next)),
         lastSuccess && h("p", {}, headline({ ...status, state: "OK" })),
-      ] : warningLines(lastSuccess?.warnings),
+      ] : warningLines(lastSuccess?.warnings.filter((warning) => !stores.some(({ gap }) => gap === warning))),
+      problems.map((problem) => h("p", {}, withCommands(problem))),
       state === "NONE" && h("p", {}, t("clusterbackup.contents")),
       h("p", { class: "advice" }, nextRun ? t("clusterbackup.next-run", { time: minute(nextRun) }) : t("clusterbackup.no-schedule"))),
     may("backup.manage") && button("create", "clusterbackup.create-open", { class: state === "OK" ? null : "main", disabled: busy }));
 }
 
 /** @param {Run} run */
-export function runNote({ kind, state, node, archive, bytes: size, error, next }) {
+export function runNote({ kind, state, node, archive, bytes: size, totalBytes, step, error, next }) {
   const tone = { RUNNING: "busy", DONE: "good", FAILED: "alarm" }[state];
   return h("section", { id: "backup-run", class: `note ${tone}`, "data-key": "run" }, sign(tone),
     h("div", {},
       h("p", {}, h("strong", {}, t(`clusterbackup.${kind}-${state}`, { node, archive: archive ?? "" })), " ",
-        state === "RUNNING" && h("span", { "aria-hidden": "true" }, h("progress"), " ", bytes(size))),
+        state === "RUNNING" && h("span", { "aria-hidden": "true" }, h("progress", totalBytes ? { value: size, max: totalBytes } : {}), " ",
+          step && has(`clusterbackup.step-${step}`) && `${t(`clusterbackup.step-${step}`)} `, size > 0 && bytes(size))),
       error && h("p", {}, error, " ", withCommands(next))));
 }
 
@@ -73,20 +75,25 @@ function row({ name, node, path, bytes: size, created, scheduled }, busy, downlo
  * @param {boolean} busy
  * @param {Set<string>} downloads the names of the archives that are being downloaded
  */
-export function archiveCard({ archives, unreachable }, busy, downloads) {
+export function archiveCard({ archives, unreachable, offSite }, busy, downloads) {
   const columns = ["clusterbackup.created", "clusterbackup.file", "clusterbackup.size", ...may("backup.manage") ? ["clusterbackup.actions"] : []];
   return h("section", { class: "card archives", "data-key": "archives", "aria-label": t("clusterbackup.archives") },
     h("h2", {}, t("clusterbackup.archives")),
     warningLines(unreachable.map((node) => t("clusterbackup.unreachable", { node }))),
-    h("p", { class: "label" }, t(archives.length === 0 ? "clusterbackup.no-archives" : "clusterbackup.off-site")),
+    h("p", { class: "label" }, offSite.length > 0 ? t("clusterbackup.off-site-count", { number: offSite.length, time: both(offSite[0].created) })
+      : t(archives.length === 0 ? "clusterbackup.no-archives" : "clusterbackup.off-site")),
     archives.length > 0 && h("table", {}, head(...columns), h("tbody", {}, archives.map((archive) => row(archive, busy, downloads.has(archive.name))))));
 }
 
-/** @param {string} [file] the newest archive */
-export function restoreCard(file = "FILE") {
+/**
+ * @param {string | null} offSite
+ * @param {string} [file] the newest archive
+ */
+export function restoreCard(offSite, file = "FILE") {
   /** @type {(label: string, line: string) => unknown} */
   const command = (label, line) => [h("p", {}, t(label)), commandBlock(line)];
-  const restore = `understudy cluster-backup restore ${file} --passphrase-file passphrase.txt`;
+  const source = offSite ? `'${offSite.replaceAll("'", "'\\''")}' --rclone-config rclone.conf` : file;
+  const restore = `understudy cluster-backup restore ${source} --passphrase-file passphrase.txt`;
   return h("section", { class: "card restore", "data-key": "restore", "aria-label": t("clusterbackup.restore") },
     h("h2", {}, t("clusterbackup.restore")),
     command("clusterbackup.restore-first", restore),

@@ -9,7 +9,7 @@ import { both, t } from "../page/text.js";
 /**
  * @typedef {object} Run
  * @property {string} id
- * @property {"CREATE" | "VERIFY"} kind
+ * @property {"CREATE" | "VERIFY" | "RESTORE" | "REPLACE" | "DRILL" | "COMPARE"} kind
  * @property {"RUNNING" | "DONE" | "FAILED"} state
  * @property {string} node
  * @property {string | null} archive
@@ -19,7 +19,22 @@ import { both, t } from "../page/text.js";
  * @property {string | null} error
  * @property {string | null} next
  * @property {string[]} warnings
+ * @property {string | null} step
+ * @property {number | null} totalBytes
+ * @typedef {{ from: string, to: string }} Window
+ * @typedef {object} Store
+ * @property {string} instance
+ * @property {string} name
+ * @property {"BUNDLED" | "ADOPTED" | "DIRECTORY" | "COLD"} kind
+ * @property {string | null} backedUp
+ * @property {string | null} gap
+ * @property {Window[]} windows
+ * @property {{ time: string, result: string, message: string | null } | null} contentCheck
  * @typedef {object} Status
+ * @property {Store[]} stores
+ * @property {string[]} problems
+ * @property {string | null} offSite
+ * @property {Run | null} lastDrill
  * @property {"NONE" | "OK" | "OLD" | "FAILED"} state
  * @property {Run | null} lastSuccess
  * @property {Run | null} lastFailure
@@ -38,12 +53,13 @@ export function headline({ state, lastSuccess, lastFailure }) {
 }
 
 /**
- * Returns the overview's warning, or nothing if the backup is recent.
+ * Returns the overview's warning, or nothing if the backup is recent and nothing else is wrong.
  * @param {Status | null | undefined} status
  */
 export function backupWarning(status) {
-  return status && status.state !== "OK" && h("section", { id: "backup-warning", class: "note warn", "data-key": "backup" }, sign("warn"),
-    h("p", {}, h("strong", {}, headline(status)), " ", h("a", { href: "cluster-backup.html" }, t("clusterbackup.open"))));
+  const warning = status && (status.state === "OK" ? status.problems[0] : headline(status));
+  return warning && h("section", { id: "backup-warning", class: "note warn", "data-key": "backup" }, sign("warn"),
+    h("p", {}, h("strong", {}, warning), " ", h("a", { href: "cluster-backup.html" }, t("clusterbackup.open"))));
 }
 
 /**

@@ -12,7 +12,7 @@ export const took = (run) => (Date.parse(run.ended) - Date.parse(run.begun)) / 1
 export const size = (run) => run.parts.reduce((sum, part) =>
   sum + Math.max(part.bytes, ...part.passed.map((step) => step.bytes)), 0);
 
-function drawn(tag, attributes, ...children) {
+export function drawn(tag, attributes, ...children) {
   const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
   Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, value));
   element.append(...children);

@@ -16,8 +16,8 @@ export const GROUPS = [
     { page: "splits", title: "split.title", needs: "cluster.read" },
   ] },
   { title: "nav.backup", icon: "M1.5 2.5h13v3h-13zM2.5 5.5v8h11v-8M6.5 8.5h3", places: [
-    { page: "copies", title: "copies.page", needs: "cluster.read" },
     { page: "cluster-backup", title: "clusterbackup.title", needs: "cluster.read" },
+    { page: "copies", title: "copies.page", needs: "cluster.read" },
   ] },
   { title: "nav.aaa", icon: "M8 1.5l5.5 2v4c0 3.5-2.5 6-5.5 7c-3-1-5.5-3.5-5.5-7v-4zM5.5 8l2 2l3-4", places: [
     { page: "aaa/logins", title: "aaa.logins", needs: "aaa.read", part: "aaa" },

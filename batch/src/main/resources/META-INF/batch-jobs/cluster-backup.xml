@@ -15,7 +15,13 @@
   <step id="check" next="prune">
     <batchlet ref="checkArchiveBatchlet"/>
   </step>
-  <step id="prune">
+  <step id="prune" next="upload">
     <batchlet ref="pruneArchivesBatchlet"/>
+  </step>
+  <step id="upload" next="expire">
+    <batchlet ref="uploadArchiveBatchlet"/>
+  </step>
+  <step id="expire">
+    <batchlet ref="expireArchivesBatchlet"/>
   </step>
 </job>

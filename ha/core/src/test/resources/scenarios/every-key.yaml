@@ -102,6 +102,15 @@
           backup: true
           transfer: true
           restore: true
+        - name: other
+          engine: command
+          protection: cold
+          directory: /srv/other
+          user: other
+          backup: true
+          transfer: true
+          restore: true
+          commands: { backup: [/backup], restore: [/restore], verify: [/verify] }
       copies:
         mode: single
         schedule: every 30m

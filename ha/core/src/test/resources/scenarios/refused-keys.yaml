@@ -313,11 +313,11 @@
     - "[0].instances[0].databases[0].name is 'postgres', which is reserved by the database engine: choose another"
 - at: 0.instances.0.databases.0.engine
   says:
-    - "[0].instances[0].databases[0].engine is missing: add a line engine: one of postgresql, mariadb, h2, understudy"
+    - "[0].instances[0].databases[0].engine is missing: add a line engine: one of postgresql, mariadb, mysql, h2, command, understudy"
 - at: 0.instances.0.databases.0.engine
   write: oracle
   says:
-    - "[0].instances[0].databases[0].engine is 'oracle', which is unknown: write one of postgresql, mariadb, h2, understudy"
+    - "[0].instances[0].databases[0].engine is 'oracle', which is unknown: write one of postgresql, mariadb, mysql, h2, command, understudy"
 - at: 0.instances.0.databases.0.engine
   write: h2
   says:
@@ -364,7 +364,7 @@
     - "[0].instances[0].databases[2].name is 'mysql', which is reserved by the database engine: choose another"
 - at: 0.instances.0.databases.2.engine
   says:
-    - "[0].instances[0].databases[2].engine is missing: add a line engine: one of postgresql, mariadb, h2, understudy"
+    - "[0].instances[0].databases[2].engine is missing: add a line engine: one of postgresql, mariadb, mysql, h2, command, understudy"
 - at: 0.instances.0.databases.2.host
   write: -x
   says:

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.backup.BackupService;
 import io.understudy.backup.api.ClusterBackups;
-import io.understudy.backup.api.CopyRequest;
 import io.understudy.backup.api.CopyRequest.Kind;
+import io.understudy.backup.api.CopyRequest;
 import io.understudy.backup.cluster.BackupTestNode;
 import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.backup.testing.TestJobs;
@@ -160,7 +160,7 @@ class BackupJobsIT {
         String archive =
                 end(backups, backups.create(PASSPHRASE, false, "ann"), BackupRunState.DONE)
                         .archive();
-        assertExecutions("cluster-backup", "write, check, prune");
+        assertExecutions("cluster-backup", "write, check, prune, upload, expire");
 
         FailingSteps.NEXT.add("cluster-backup-verify/verify");
         end(backups, backups.verify(archive, PASSPHRASE, "ann"), BackupRunState.FAILED);

@@ -4,13 +4,21 @@ import static io.understudy.web.ConsoleUser.MARKUP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
-import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.core.view.ClusterBackupView.ContentCheck;
+import io.understudy.core.view.ClusterBackupView.RecoveryWindow;
+import io.understudy.core.view.ClusterBackupView.StoreCoverage;
+import io.understudy.core.view.ClusterBackupView.StoreKind;
 import io.understudy.web.backup.FakeClusterBackups;
 import io.understudy.web.browser.Browser;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Cluster backup page and the overview's warning in a browser. */
+/** The Backups page and the overview's warning in a browser. */
 @Tag("servers")
 @Tag("full")
 class ClusterBackupPagesTest {
@@ -92,7 +100,7 @@ class ClusterBackupPagesTest {
         user.enter("schedule", "１２h");
         user.enter("passphrase", PASSPHRASE);
         user.enter("repeat", PASSPHRASE);
-        backups.schedule = new BackupSchedule("off", MARKUP, 30, false, null);
+        backups.schedule = FakeClusterBackups.off(MARKUP, 30);
         browser.click(SAVE);
         user.sees("#backup-status", "Next scheduled backup");
         assertEquals("every 12h", backups.schedule.schedule());
@@ -104,6 +112,123 @@ class ClusterBackupPagesTest {
         user.confirm();
         user.sees("#backup-run", "Created");
         assertNull(backups.passphrase);
+    }
+
+    @Test
+    void aDatabaseIsRestoredToASecondAndReplacesTheLiveOneAfterAConfirmation() throws Exception {
+        backups.changeSchedule(
+                new BackupScheduleChange(
+                        "02:30",
+                        null,
+                        null,
+                        PASSPHRASE,
+                        "vault:backups/campus",
+                        "",
+                        30,
+                        true,
+                        null,
+                        null,
+                        null),
+                "ann");
+        backups.create(null, false, "ann");
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        Function<Integer, String> ago = hours -> now.minus(Duration.ofHours(hours)).toString();
+        backups.stores =
+                List.of(
+                        new StoreCoverage(
+                                "nms",
+                                "mariadb",
+                                StoreKind.ADOPTED,
+                                ago.apply(9),
+                                null,
+                                List.of(
+                                        new RecoveryWindow(ago.apply(160), ago.apply(70)),
+                                        new RecoveryWindow(ago.apply(60), ago.apply(0))),
+                                new ContentCheck(
+                                        ago.apply(5),
+                                        "DIFFERENT",
+                                        "zabbix.hosts differs on the standby beta. If the active node is right, run: understudy db resync nms")),
+                        new StoreCoverage(
+                                "nms",
+                                "files:/srv/site",
+                                StoreKind.DIRECTORY,
+                                ago.apply(9),
+                                null,
+                                List.of(),
+                                new ContentCheck(ago.apply(5), "EQUAL", null)),
+                        new StoreCoverage(
+                                "shop",
+                                MARKUP,
+                                StoreKind.COLD,
+                                null,
+                                "Not included: " + MARKUP,
+                                List.of(),
+                                null));
+        user.visit("cluster-backup.html");
+        user.sees(".coverage", "zabbix.hosts differs");
+        user.sees(".coverage", "Not included: " + MARKUP);
+        assertEquals(2, user.count(".timeline rect"));
+
+        browser.click("[data-backup=drill]");
+        user.confirm();
+        user.sees(".coverage", "Last restore drill passed");
+        browser.click("[data-backup=compare]");
+        user.sees("#backup-run", "same data");
+
+        browser.click("[data-backup=restore]");
+        Instant wanted = now.truncatedTo(ChronoUnit.MINUTES).minusSeconds(3599);
+        browser.value(
+                "document.getElementById('field-restore-time').value = new Date('"
+                        + wanted
+                        + "').toLocaleString('sv-SE').replace(' ', 'T')");
+        browser.look("backups-restore");
+        user.confirm();
+        user.sees(".restored", "mariadb --defaults-file");
+        browser.look("backups");
+        browser.click("[data-backup=replace]");
+        user.sees("#ask", "nms restarts");
+        assertEquals(
+                List.of(
+                        "compare nms",
+                        "restore nms/mariadb " + wanted.toString().replace("Z", ".000Z")),
+                backups.requests);
+        user.confirm();
+        user.sees("#backup-run", "is replaced");
+        assertEquals("replace mariadb", backups.requests.get(2));
+        assertEquals(0, user.count(".restored"));
+    }
+
+    @Test
+    void theOffSiteTargetIsSavedWithItsConfigurationFile() {
+        user.visit("cluster-backup.html");
+        user.enter("offSite", "vault:campus");
+        browser.value(
+"""
+{
+  const files = new DataTransfer();
+  files.items.add(new File(["[vault]\\ntype = sftp\\n"], "rclone.conf"));
+  const field = document.getElementById("field-rcloneConfig");
+  field.files = files.files;
+  field.dispatchEvent(new Event("change", { bubbles: true }));
+}
+""");
+        browser.choose("#field-pointInTime", "true");
+        browser.click(SAVE);
+        user.sees(".coverage", "Off-site target: vault:campus");
+        assertEquals(
+                new BackupScheduleChange(
+                        null,
+                        null,
+                        null,
+                        null,
+                        "vault:campus",
+                        "[vault]\ntype = sftp\n",
+                        null,
+                        true,
+                        null,
+                        null,
+                        null),
+                backups.lastChange);
     }
 
     @Test

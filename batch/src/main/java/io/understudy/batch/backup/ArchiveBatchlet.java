@@ -2,6 +2,7 @@ package io.understudy.batch.backup;
 
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.cluster.ArchiveJobs;
+import io.understudy.backup.cluster.ClusterTask;
 import io.understudy.backup.run.JobKey;
 import jakarta.annotation.PostConstruct;
 import jakarta.batch.api.Batchlet;
@@ -23,8 +24,9 @@ public abstract class ArchiveBatchlet implements Batchlet {
         key = BackupRuntime.key(context);
     }
 
-    String execute(ArchiveJobs.Step step) throws BackupException {
-        jobs.execute(key, step);
+    <T extends ClusterTask> String execute(Class<T> type, ArchiveJobs.Step<T> step)
+            throws BackupException {
+        jobs.execute(key, type, step);
         return BatchStatus.COMPLETED.name();
     }
 
@@ -34,8 +36,9 @@ public abstract class ArchiveBatchlet implements Batchlet {
     }
 
     /** Runs the job's last step, and records the success. */
-    String finish(ArchiveJobs.Step step) throws BackupException {
-        String status = execute(step);
+    <T extends ClusterTask> String finish(Class<T> type, ArchiveJobs.Step<T> step)
+            throws BackupException {
+        String status = execute(type, step);
         jobs.complete(key);
         return status;
     }

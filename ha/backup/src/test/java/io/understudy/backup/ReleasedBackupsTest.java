@@ -56,7 +56,7 @@ class ReleasedBackupsTest {
                         directory.resolve("node.properties"), directory.resolve("secret"), data);
         try (ArchiveReader reader = open(archive())) {
             RestorePlan plan = new RestorePlan(reader.manifest(), List.of(), Map.of());
-            new NodeRestore(target, (database, unpacked) -> {})
+            new NodeRestore(target, (store, content, staging) -> () -> {})
                     .restore(reader, plan, plan.hosts().get(0), Clock.systemUTC());
         }
         assertTrue(Files.readString(directory.resolve("node.properties")).contains("alpha"));

@@ -19,6 +19,7 @@ import io.understudy.node.access.ColdData;
 import io.understudy.node.access.LastCopy;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
+import io.understudy.node.access.StandbyContents;
 import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.ConfigurationView;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -198,8 +200,18 @@ record SharedNode(
     }
 
     @Override
-    public Optional<BaseBackups> keeper(InstanceName instance, String database) {
-        return recoveries.engine(instance, database).flatMap(Replica::keeper);
+    public Optional<BaseBackups> baseBackups(InstanceName instance, String database) {
+        return recoveries.engine(instance, database).map(Replica::backups);
+    }
+
+    @Override
+    public Optional<StandbyContents> contents(InstanceName instance) {
+        return recoveries.loop(instance).map(loop -> loop.parts().contents());
+    }
+
+    @Override
+    public CompletionStage<Void> restart(InstanceName instance, Callable<Void> whileStopped) {
+        return recoveries.restart(instance, whileStopped);
     }
 
     @Override

@@ -7,6 +7,9 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
+import io.understudy.storage.restore.RestoreOptions;
+import io.understudy.storage.restore.RestoredCopy;
+import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
@@ -28,4 +31,8 @@ public interface ReplicatingEngine extends StorageEngine, ServerKind {
 
     /** Reads what is on disk of this node's copy; starts and changes nothing. */
     Replica replica(DatabasePlace place, Context context) throws DatabaseException;
+
+    /** Prepares the restore of a backup beside this node's copy; changes nothing yet. */
+    RestoredCopy restoredCopy(DatabasePlace place, RestoreOptions options)
+            throws DatabaseException, IOException;
 }

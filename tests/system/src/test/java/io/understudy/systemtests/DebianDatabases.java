@@ -30,7 +30,33 @@ final class DebianDatabases {
             systemctl start mariadb || { systemctl status mariadb; exit 1; }
             """;
 
+    /** The client of the MySQL that bin/install-test-tools installs. */
+    static final String MYSQL =
+            "/opt/understudy-test-tools/servers/bin/mysql --no-defaults -S /srv/mysql/data/mysqld.sock";
+
+    private static final String FRESH_MYSQL =
+            """
+            install -d -o mysql -g mysql /srv/mysql
+            printf '%s\\n' [mysqld] user=mysql datadir=/srv/mysql/data port=3307 socket=mysqld.sock mysqlx=OFF > /srv/mysql/my.cnf
+            """;
+
     private DebianDatabases() {}
+
+    /** Starts a new MySQL on both nodes, with a database "app". */
+    static void startMySql(BareHosts hosts) {
+        String server = MYSQL.replaceFirst(" .*", "d --defaults-file=/srv/mysql/my.cnf");
+        for (String node : Layout.NODES) {
+            hosts.type(
+                    node,
+                    FRESH_MYSQL
+                            + server
+                            + " --initialize-insecure; "
+                            + server
+                            + " --daemonize; "
+                            + MYSQL
+                            + " -e 'CREATE DATABASE app'");
+        }
+    }
 
     /** Starts a new PostgreSQL on both nodes, with the data on alpha. Returns its unit. */
     static String startPostgresql(BareHosts hosts) throws IOException {

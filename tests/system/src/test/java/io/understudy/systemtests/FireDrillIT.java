@@ -147,7 +147,7 @@ class FireDrillIT {
         hosts.type(ALPHA, "understudy db shell radius -c 'CREATE UNLOGGED TABLE cache (id int)'");
         String created = hosts.type(ALPHA, "understudy cluster-backup create" + ARCHIVE);
         hosts.type(ALPHA, "understudy db shell radius -c 'DROP TABLE cache'");
-        assertContains("database licences/licences", created);
+        assertContains("licences/licences", created);
         assertContains("radius.public.cache", created);
         assertFalse(created.matches("(?s)(.*Not included){2}.*"), created);
         awaitOutput(hosts, BETA, "understudy cluster-backup list", "last cluster backup is from");

@@ -22,6 +22,7 @@ import io.understudy.cli.act.StoreResetCommand;
 import io.understudy.cli.act.UnpairCommand;
 import io.understudy.cli.arbiter.ArbiterCommands;
 import io.understudy.cli.backup.ClusterBackupCommands;
+import io.understudy.cli.backup.CompareCommand;
 import io.understudy.cli.certificate.CertificateCommands;
 import io.understudy.cli.copy.CopyCommands;
 import io.understudy.cli.database.DatabaseDumpCommand;
@@ -75,8 +76,8 @@ import java.nio.file.InvalidPathException;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine;
 
 /** Begins here. */
 public final class Main {
@@ -176,6 +177,7 @@ public final class Main {
         databases.addSubcommand("resync", new ActionCommand(console, "resync"));
         databases.addSubcommand(new SetAsideListCommand(console));
         databases.addSubcommand(new SetAsideDropCommand(console));
+        databases.addSubcommand(new CompareCommand(console));
         databases.addSubcommand(new DatabaseReleaseCommand(console));
         line.addSubcommand("db", databases);
         line.addSubcommand(

@@ -1,12 +1,14 @@
 package io.understudy.web.backup;
 
-import io.understudy.backup.api.ClusterBackups;
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
-import io.understudy.core.view.ClusterBackupView;
+import io.understudy.backup.api.ClusterBackups;
+import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
+import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
@@ -67,6 +69,24 @@ public class ClusterBackupResource {
             return "BackupRequest";
         }
     }
+
+    /**
+     * What to restore.
+     *
+     * @param database NAME or INSTANCE/NAME; null if there is only one
+     * @param time with its zone; null for the newest data
+     * @param archive null for the one that suits the time
+     * @param passphrase null for that of the schedule
+     */
+    public record RestoreRequest(String database, String time, String archive, String passphrase) {
+        @Override
+        public String toString() {
+            return "RestoreRequest";
+        }
+    }
+
+    /** The instance whose standby is checked. */
+    public record ContentCheckRequest(String instance) {}
 
     /** Shows the state. */
     @GET
@@ -181,14 +201,166 @@ public class ClusterBackupResource {
         return source.backups().delete(name);
     }
 
+    /** Shows the activity of all nodes. */
+    @GET
+    @Path("activity")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs(READ)
+    @Operation(
+            summary =
+                    "List the recent restores, drills and content checks, and the restored databases")
+    @APIResponse(responseCode = "200", description = "The runs, newest first, and the databases")
+    public BackupActivity showBackupActivity(@Context HttpServletRequest request)
+            throws RefusedException {
+        return source.backups().activity(locale(request));
+    }
+
+    /** Starts a restore. */
+    @POST
+    @Path("restores")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs(MANAGE)
+    @Operation(summary = "Restore a database beside the live one")
+    @APIResponse(
+            responseCode = "202",
+            description = "The run has started",
+            content = @Content(schema = @Schema(implementation = BackupRun.class)))
+    @APIResponse(responseCode = "400", description = "The time is malformed or has no zone")
+    @APIResponse(responseCode = "403", description = PLAIN_HTTP)
+    @APIResponse(responseCode = "404", description = "There is no such replicated database")
+    @APIResponse(responseCode = "409", description = "The database is being restored")
+    @APIResponse(responseCode = "422", description = BAD_PASSPHRASE)
+    public Response restoreDatabase(
+            RestoreRequest body,
+            @Context HttpServletRequest request,
+            @Context SecurityContext caller)
+            throws RefusedException, InvalidConfigurationException {
+        requireSecure(request);
+        if (body == null) {
+            throw Malformed.lacks("database");
+        }
+        Response started =
+                accepted(
+                        source.backups()
+                                .restore(
+                                        body.database(),
+                                        body.time(),
+                                        body.archive(),
+                                        body.passphrase(),
+                                        Caller.of(caller).getName()),
+                        request);
+        AuditNote.comment(
+                request,
+                Objects.toString(body.database(), "")
+                        + " "
+                        + Objects.toString(body.time(), "latest"));
+        return started;
+    }
+
+    /** Replaces a live database. */
+    @POST
+    @Path("restores/{id}/replace")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs(MANAGE)
+    @Operation(
+            summary =
+                    "Stop the instance, put a restored database in the place of the live one, and start it")
+    @APIResponse(
+            responseCode = "202",
+            description = "The run has started",
+            content = @Content(schema = @Schema(implementation = BackupRun.class)))
+    @APIResponse(responseCode = "404", description = "No reachable node has this restored database")
+    @APIResponse(responseCode = "409", description = "Another node serves the instance")
+    public Response replaceLiveDatabase(
+            @PathParam("id") String id,
+            @Context HttpServletRequest request,
+            @Context SecurityContext caller)
+            throws RefusedException {
+        return accepted(source.backups().replaceLive(id, Caller.of(caller).getName()), request);
+    }
+
+    /** Deletes a restored database. */
+    @DELETE
+    @Path("restores/{id}")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs(MANAGE)
+    @Operation(summary = "Stop and delete a restored database")
+    @APIResponse(responseCode = "200", description = "The deleted database")
+    @APIResponse(responseCode = "404", description = "No reachable node has this restored database")
+    public RestoredDatabaseView discardRestoredDatabase(@PathParam("id") String id)
+            throws RefusedException {
+        return source.backups().discard(id);
+    }
+
+    /** Starts a restore drill. */
+    @POST
+    @Path("drills")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs(MANAGE)
+    @Operation(
+            summary = "Restore the newest backup beside the live databases, read it and delete it")
+    @APIResponse(
+            responseCode = "202",
+            description = "The run has started",
+            content = @Content(schema = @Schema(implementation = BackupRun.class)))
+    @APIResponse(responseCode = "403", description = PLAIN_HTTP)
+    @APIResponse(responseCode = "409", description = "A drill is running")
+    @APIResponse(responseCode = "422", description = BAD_PASSPHRASE)
+    public Response startRestoreDrill(
+            BackupRequest body,
+            @Context HttpServletRequest request,
+            @Context SecurityContext caller)
+            throws RefusedException, InvalidConfigurationException {
+        requireSecure(request);
+        return accepted(
+                source.backups().drill(passphrase(body), Caller.of(caller).getName()), request);
+    }
+
+    /** Starts a content check. */
+    @POST
+    @Path("content-checks")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs(MANAGE)
+    @Operation(
+            summary =
+                    "Compare the tables and files of an instance's standby with those of the active node")
+    @APIResponse(
+            responseCode = "202",
+            description = "The run has started; it fails unless all is equal",
+            content = @Content(schema = @Schema(implementation = BackupRun.class)))
+    @APIResponse(
+            responseCode = "404",
+            description = "No such instance has a standby with replicated data")
+    @APIResponse(
+            responseCode = "409",
+            description = "A check is running, or no node serves the instance")
+    public Response startContentCheck(
+            ContentCheckRequest body,
+            @Context HttpServletRequest request,
+            @Context SecurityContext caller)
+            throws RefusedException {
+        if (body == null || body.instance() == null) {
+            throw Malformed.lacks("instance");
+        }
+        Response started =
+                accepted(
+                        source.backups().compare(body.instance(), Caller.of(caller).getName()),
+                        request);
+        AuditNote.comment(request, body.instance());
+        return started;
+    }
+
     /** Shows a run. */
     @GET
     @Path("runs/{id}")
     @Produces(MediaType.APPLICATION_JSON)
     @Needs(READ)
-    @Operation(summary = "Show a backup or verification that this node has started")
+    @Operation(summary = "Show a recent run")
     @APIResponse(responseCode = "200", description = "The run")
-    @APIResponse(responseCode = "404", description = "This node knows no such run")
+    @APIResponse(responseCode = "404", description = "No reachable node knows this run")
     public BackupRun showBackupRun(@PathParam("id") String id, @Context HttpServletRequest request)
             throws RefusedException {
         return source.backups().run(id, locale(request));
@@ -228,12 +400,18 @@ public class ClusterBackupResource {
         }
         BackupSchedule before = source.backups().schedule();
         BackupSchedule after = source.backups().changeSchedule(body, Caller.of(caller).getName());
-        RecordedChange.note(request, before, after, body.passphrase() == null ? "" : "passphrase");
+        RecordedChange.note(
+                request,
+                before,
+                after,
+                body.passphrase() != null
+                        ? "passphrase"
+                        : body.rcloneConfig() != null ? "rcloneConfig" : "");
         return after;
     }
 
     private Response accepted(BackupRun run, HttpServletRequest request) throws RefusedException {
-        AuditNote.comment(request, run.archive());
+        AuditNote.comment(request, Objects.toString(run.archive(), ""));
         AuditNote.completion(
                 request,
                 source.backups()
@@ -243,7 +421,8 @@ public class ClusterBackupResource {
                                         new AuditNote.Completion(
                                                 end.state().name(),
                                                 Objects.requireNonNullElse(
-                                                        end.error(), end.archive()))));
+                                                        end.error(),
+                                                        Objects.toString(end.archive(), "")))));
         return Response.accepted(run).build();
     }
 

@@ -1036,6 +1036,22 @@ paths:
                 $ref: "#/components/schemas/ClusterBackupView"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/cluster-backup/activity:
+    get:
+      tags:
+      - "cluster-backup"
+      operationId: "clusterBackupShowBackupActivity"
+      summary: "List the recent restores, drills and content checks, and the restored databases"
+      x-permission: "backup.read"
+      responses:
+        "200":
+          description: "The runs, newest first, and the databases"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterBackupBackupActivity"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/cluster-backup/archives:
     get:
       tags:
@@ -1174,12 +1190,161 @@ paths:
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/cluster-backup/content-checks:
+    post:
+      tags:
+      - "cluster-backup"
+      operationId: "clusterBackupStartContentCheck"
+      summary: "Compare the tables and files of an instance's standby with those of the active node"
+      x-permission: "backup.manage"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ContentCheckRequest"
+      responses:
+        "202":
+          description: "The run has started; it fails unless all is equal"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterBackupBackupRun"
+        "404":
+          description: "No such instance has a standby with replicated data"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "A check is running, or no node serves the instance"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/cluster-backup/drills:
+    post:
+      tags:
+      - "cluster-backup"
+      operationId: "clusterBackupStartRestoreDrill"
+      summary: "Restore the newest backup beside the live databases, read it and delete it"
+      x-permission: "backup.manage"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BackupRequest"
+      responses:
+        "202":
+          description: "The run has started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterBackupBackupRun"
+        "403":
+          description: "Sent from another host without HTTPS"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "A drill is running"
+          $ref: "#/components/responses/Problem"
+        "422":
+          description: "The passphrase is missing or too short"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/cluster-backup/restores:
+    post:
+      tags:
+      - "cluster-backup"
+      operationId: "clusterBackupRestoreDatabase"
+      summary: "Restore a database beside the live one"
+      x-permission: "backup.manage"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreRequest"
+      responses:
+        "202":
+          description: "The run has started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterBackupBackupRun"
+        "400":
+          description: "The time is malformed or has no zone"
+          $ref: "#/components/responses/Problem"
+        "403":
+          description: "Sent from another host without HTTPS"
+          $ref: "#/components/responses/Problem"
+        "404":
+          description: "There is no such replicated database"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "The database is being restored"
+          $ref: "#/components/responses/Problem"
+        "422":
+          description: "The passphrase is missing or too short"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/cluster-backup/restores/{id}:
+    delete:
+      tags:
+      - "cluster-backup"
+      operationId: "clusterBackupDiscardRestoredDatabase"
+      summary: "Stop and delete a restored database"
+      x-permission: "backup.manage"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "The deleted database"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterBackupRestoredDatabaseView"
+        "404":
+          description: "No reachable node has this restored database"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/cluster-backup/restores/{id}/replace:
+    post:
+      tags:
+      - "cluster-backup"
+      operationId: "clusterBackupReplaceLiveDatabase"
+      summary: "Stop the instance, put a restored database in the place of the live one, and start it"
+      x-permission: "backup.manage"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "202":
+          description: "The run has started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterBackupBackupRun"
+        "404":
+          description: "No reachable node has this restored database"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "Another node serves the instance"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/cluster-backup/runs/{id}:
     get:
       tags:
       - "cluster-backup"
       operationId: "clusterBackupShowBackupRun"
-      summary: "Show a backup or verification that this node has started"
+      summary: "Show a recent run"
       x-permission: "backup.read"
       parameters:
       - name: "id"
@@ -1195,7 +1360,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/ClusterBackupBackupRun"
         "404":
-          description: "This node knows no such run"
+          description: "No reachable node knows this run"
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
@@ -6291,6 +6456,37 @@ components:
           type:
           - "string"
           - "null"
+        offSite:
+          type:
+          - "string"
+          - "null"
+        rcloneConfig:
+          type:
+          - "string"
+          - "null"
+        offSiteKeep:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        pointInTime:
+          type:
+          - "boolean"
+          - "null"
+        exclude:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        drill:
+          type:
+          - "string"
+          - "null"
+        compare:
+          type:
+          - "string"
+          - "null"
     Begun:
       type: "object"
       properties:
@@ -6600,6 +6796,21 @@ components:
           $ref: "#/components/schemas/Phrase"
       required:
       - "sinceMillis"
+    ClusterBackupBackupActivity:
+      type: "object"
+      properties:
+        runs:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ClusterBackupBackupRun"
+        restored:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ClusterBackupRestoredDatabaseView"
     ClusterBackupBackupArchive:
       type: "object"
       properties:
@@ -6642,6 +6853,12 @@ components:
           - "null"
           items:
             type: "string"
+        offSite:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ClusterBackupBackupArchive"
     ClusterBackupBackupRun:
       type: "object"
       properties:
@@ -6696,6 +6913,15 @@ components:
           - "null"
           items:
             type: "string"
+        step:
+          type:
+          - "string"
+          - "null"
+        totalBytes:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
       required:
       - "scheduled"
       - "bytes"
@@ -6704,6 +6930,10 @@ components:
       enum:
       - "CREATE"
       - "VERIFY"
+      - "RESTORE"
+      - "REPLACE"
+      - "DRILL"
+      - "COMPARE"
     ClusterBackupBackupRunState:
       type: "string"
       enum:
@@ -6730,9 +6960,34 @@ components:
           type:
           - "string"
           - "null"
+        offSite:
+          type:
+          - "string"
+          - "null"
+        offSiteKeep:
+          type: "integer"
+          format: "int32"
+        pointInTime:
+          type: "boolean"
+        exclude:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        drill:
+          type:
+          - "string"
+          - "null"
+        compare:
+          type:
+          - "string"
+          - "null"
       required:
       - "keep"
       - "passphraseSet"
+      - "offSiteKeep"
+      - "pointInTime"
     ClusterBackupBackupState:
       type: "string"
       enum:
@@ -6740,6 +6995,103 @@ components:
       - "OK"
       - "OLD"
       - "FAILED"
+    ClusterBackupContentCheck:
+      type: "object"
+      properties:
+        time:
+          type:
+          - "string"
+          - "null"
+        result:
+          type:
+          - "string"
+          - "null"
+        message:
+          type:
+          - "string"
+          - "null"
+    ClusterBackupRecoveryWindow:
+      type: "object"
+      properties:
+        from:
+          type:
+          - "string"
+          - "null"
+        to:
+          type:
+          - "string"
+          - "null"
+    ClusterBackupRestoredDatabaseView:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "string"
+          - "null"
+        instance:
+          type:
+          - "string"
+          - "null"
+        name:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
+        time:
+          type:
+          - "string"
+          - "null"
+        directory:
+          type:
+          - "string"
+          - "null"
+        command:
+          type:
+          - "string"
+          - "null"
+    ClusterBackupStoreCoverage:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        name:
+          type:
+          - "string"
+          - "null"
+        kind:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ClusterBackupStoreKind"
+        backedUp:
+          type:
+          - "string"
+          - "null"
+        gap:
+          type:
+          - "string"
+          - "null"
+        windows:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ClusterBackupRecoveryWindow"
+        contentCheck:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ClusterBackupContentCheck"
+    ClusterBackupStoreKind:
+      type: "string"
+      enum:
+      - "BUNDLED"
+      - "ADOPTED"
+      - "DIRECTORY"
+      - "COLD"
     ClusterBackupView:
       type: "object"
       properties:
@@ -6769,6 +7121,26 @@ components:
           type:
           - "string"
           - "null"
+        offSite:
+          type:
+          - "string"
+          - "null"
+        stores:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ClusterBackupStoreCoverage"
+        problems:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        lastDrill:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ClusterBackupBackupRun"
       required:
       - "scheduled"
     ClusterDatabase:
@@ -7445,6 +7817,13 @@ components:
           - "string"
           - "null"
         document:
+          type:
+          - "string"
+          - "null"
+    ContentCheckRequest:
+      type: "object"
+      properties:
+        instance:
           type:
           - "string"
           - "null"
@@ -11323,6 +11702,25 @@ components:
       type: "object"
       properties:
         identity:
+          type:
+          - "string"
+          - "null"
+    RestoreRequest:
+      type: "object"
+      properties:
+        database:
+          type:
+          - "string"
+          - "null"
+        time:
+          type:
+          - "string"
+          - "null"
+        archive:
+          type:
+          - "string"
+          - "null"
+        passphrase:
           type:
           - "string"
           - "null"

@@ -1,10 +1,10 @@
 package io.understudy.web.backup;
 
-import io.understudy.backup.api.ClusterBackups;
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.backup.api.ClusterBackups;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.view.ClusterBackupView;
+import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
@@ -12,6 +12,9 @@ import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
+import io.understudy.core.view.ClusterBackupView.StoreCoverage;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
@@ -32,8 +35,7 @@ public final class FakeClusterBackups implements ClusterBackups {
     public static final byte[] CONTENT = "an archive".getBytes(StandardCharsets.US_ASCII);
 
     private static final String TIME = "2026-03-01T02:30:00Z";
-    private static final BackupSchedule OFF =
-            new BackupSchedule("off", "cluster-backups", 7, false, null);
+    private static final BackupSchedule OFF = off("cluster-backups", 7);
 
     public final List<BackupArchive> archives = new CopyOnWriteArrayList<>();
     public final List<BackupRun> runs = new CopyOnWriteArrayList<>();
@@ -44,10 +46,28 @@ public final class FakeClusterBackups implements ClusterBackups {
     public volatile BackupState state = BackupState.NONE;
     public volatile BackupSchedule schedule = OFF;
 
+    public volatile List<StoreCoverage> stores = List.of();
+    public volatile List<String> problems = List.of();
+    public final List<RestoredDatabaseView> restored = new CopyOnWriteArrayList<>();
+
+    /** The arguments of each restore, replacement and check. */
+    public final List<String> requests = new CopyOnWriteArrayList<>();
+
+    public volatile BackupScheduleChange lastChange;
+
+    public static BackupSchedule off(String directory, int keep) {
+        return new BackupSchedule(
+                "off", directory, keep, false, null, "off", keep, false, List.of(), "off", "off");
+    }
+
     /** Forgets all archives, runs and the schedule. */
     public void reset() {
         archives.clear();
         runs.clear();
+        restored.clear();
+        requests.clear();
+        stores = List.of();
+        problems = List.of();
         passphrase = null;
         state = BackupState.NONE;
         schedule = OFF;
@@ -81,12 +101,19 @@ public final class FakeClusterBackups implements ClusterBackups {
                 null,
                 null,
                 !schedule.schedule().equals("off"),
-                schedule.nextRun());
+                schedule.nextRun(),
+                schedule.offSite().equals("off") ? null : schedule.offSite(),
+                stores,
+                problems,
+                runs.stream()
+                        .filter(run -> run.kind() == BackupRunKind.DRILL)
+                        .findAny()
+                        .orElse(null));
     }
 
     @Override
     public BackupArchives archives() {
-        return new BackupArchives(List.copyOf(archives), List.of());
+        return new BackupArchives(List.copyOf(archives), List.of(), List.of());
     }
 
     @Override
@@ -105,6 +132,68 @@ public final class FakeClusterBackups implements ClusterBackups {
             throws RefusedException, InvalidConfigurationException {
         check(given);
         return ended(BackupRunKind.VERIFY, find(archive).name(), by);
+    }
+
+    @Override
+    public BackupRun restore(
+            String database, String time, String archive, String given, String by) {
+        requests.add("restore " + database + " " + time);
+        BackupRun run = ended(BackupRunKind.RESTORE, "campus-1-alpha-scheduled.backup", by);
+        String[] names = database.split("/");
+        restored.add(
+                new RestoredDatabaseView(
+                        run.id(),
+                        names[0],
+                        names[1],
+                        "alpha",
+                        time == null ? TIME : time,
+                        "/var/lib/mysql.restored/data",
+                        "mariadb --defaults-file=/var/lib/mysql.restored/client.cnf"));
+        return run;
+    }
+
+    @Override
+    public BackupRun replaceLive(String id, String by) throws RefusedException {
+        requests.add("replace " + discard(id).name());
+        return ended(BackupRunKind.REPLACE, null, by);
+    }
+
+    @Override
+    public RestoredDatabaseView discard(String id) throws RefusedException {
+        RestoredDatabaseView found =
+                restored.stream()
+                        .filter(one -> one.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        new RefusedException(
+                                                ErrorCode.NOT_FOUND,
+                                                Phrase.of("backup.no-restored", id)));
+        restored.remove(found);
+        return found;
+    }
+
+    @Override
+    public BackupRun drill(String given, String by) {
+        return ended(BackupRunKind.DRILL, "campus-1-alpha-scheduled.backup", by);
+    }
+
+    @Override
+    public BackupRun compare(String instance, String by) {
+        requests.add("compare " + instance);
+        return ended(BackupRunKind.COMPARE, null, by);
+    }
+
+    @Override
+    public BackupActivity activity(Locale locale) {
+        return new BackupActivity(
+                runs.stream()
+                        .filter(
+                                run ->
+                                        run.kind() != BackupRunKind.CREATE
+                                                && run.kind() != BackupRunKind.VERIFY)
+                        .toList(),
+                List.copyOf(restored));
     }
 
     private void check(String given) throws InvalidConfigurationException {
@@ -132,7 +221,9 @@ public final class FakeClusterBackups implements ClusterBackups {
                         CONTENT.length,
                         null,
                         null,
-                        List.of());
+                        List.of(),
+                        null,
+                        null);
         runs.add(run);
         return run;
     }
@@ -194,7 +285,14 @@ public final class FakeClusterBackups implements ClusterBackups {
                         Objects.requireNonNullElse(change.directory(), schedule.directory()),
                         Objects.requireNonNullElse(change.keep(), schedule.keep()),
                         schedule.passphraseSet() || change.passphrase() != null,
-                        times.equals("off") ? null : TIME);
+                        times.equals("off") ? null : TIME,
+                        Objects.requireNonNullElse(change.offSite(), schedule.offSite()),
+                        Objects.requireNonNullElse(change.offSiteKeep(), schedule.offSiteKeep()),
+                        Objects.requireNonNullElse(change.pointInTime(), schedule.pointInTime()),
+                        Objects.requireNonNullElse(change.exclude(), schedule.exclude()),
+                        Objects.requireNonNullElse(change.drill(), schedule.drill()),
+                        Objects.requireNonNullElse(change.compare(), schedule.compare()));
+        lastChange = change;
         return schedule;
     }
 }

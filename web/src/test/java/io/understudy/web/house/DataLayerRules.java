@@ -33,12 +33,16 @@ final class DataLayerRules {
                     .that()
                     .resideOutsideOfPackages(
                             "..storage.registry",
+                            "..storage.mysql..",
+                            "..storage.command..",
                             "..storage.postgresql..",
                             "..storage.mariadb..",
                             "..storage.h2..")
                     .should()
                     .dependOnClassesThat(
                             resideInAnyPackage(
+                                            "..storage.mysql..",
+                                            "..storage.command..",
                                             "..storage.postgresql..",
                                             "..storage.mariadb..",
                                             "..storage.h2..")
@@ -47,9 +51,12 @@ final class DataLayerRules {
 
     @ArchTest
     static final ArchRule ENGINES_DO_NOT_KNOW_EACH_OTHER =
-            slices().matching("io.understudy.storage.(postgresql|mariadb|h2)..")
+            slices().matching("io.understudy.storage.(postgresql|mariadb|mysql|h2|command)..")
                     .should()
-                    .notDependOnEachOther();
+                    .notDependOnEachOther()
+                    .ignoreDependency(
+                            resideInAPackage("..storage.mysql.."),
+                            resideInAPackage("..storage.mariadb.."));
 
     @ArchTest
     static final ArchRule BATCHLETS_ONLY_DELEGATE =

@@ -93,7 +93,16 @@ class PeerProtocolTest {
         released().forEach(message -> newer.remove(message.get("endpoint").asText()));
 
         assertEquals(
-                new TreeSet<>(Set.of("stream /cluster-backup/uncopied")),
+                new TreeSet<>(
+                        Set.of(
+                                "stream /cluster-backup/discard",
+                                "stream /cluster-backup/probe",
+                                "stream /cluster-backup/replace",
+                                "stream /cluster-backup/restore",
+                                "stream /cluster-backup/state",
+                                "stream /cluster-backup/uncopied",
+                                "stream /content-check/rows",
+                                "stream /content-check/start")),
                 newer,
                 "Callers of a new endpoint must cope with a peer that does not know it; then list it here.");
     }

@@ -48,6 +48,9 @@ final class EventAlerts {
                     row("MAIN_LINK_LOST", "MAIN_LINK_RETURNED", "node", "peer"),
                     row("COPY_FAILED COPY_LATE", "COPY_DONE", "database"),
                     row("CLUSTER_BACKUP_FAILED", "CLUSTER_BACKUP_DONE"),
+                    row("CLUSTER_BACKUP_LOG_FAILED", "CLUSTER_BACKUP_LOG_SAVED", "database"),
+                    row("CLUSTER_DRILL_FAILED", "CLUSTER_DRILL_PASSED"),
+                    row("STANDBY_DIFFERS", "STANDBY_EQUAL", "database"),
                     row("LAST_COPY_FAILED", "LAST_COPY_DONE TAKING_OVER"),
                     row("NOTICES_FAIL", "NOTICES_ARRIVE", "destination"));
 

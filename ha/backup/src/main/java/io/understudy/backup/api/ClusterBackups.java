@@ -1,13 +1,16 @@
 package io.understudy.backup.api;
 
-import io.understudy.core.view.ClusterBackupView;
+import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
+import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 
@@ -19,7 +22,17 @@ public interface ClusterBackups {
 
     /** A change of the schedule. A null field keeps its value. */
     record BackupScheduleChange(
-            String schedule, String directory, Integer keep, String passphrase) {
+            String schedule,
+            String directory,
+            Integer keep,
+            String passphrase,
+            String offSite,
+            String rcloneConfig,
+            Integer offSiteKeep,
+            Boolean pointInTime,
+            List<String> exclude,
+            String drill,
+            String compare) {
 
         @Override
         public String toString() {
@@ -48,10 +61,35 @@ public interface ClusterBackups {
     BackupRun verify(String archive, String passphrase, String by)
             throws RefusedException, InvalidConfigurationException;
 
-    /** Returns a recent run of this node, or the cluster's last success or failure. */
+    /**
+     * Starts restoring a replicated database beside the live one, on the node that serves it.
+     *
+     * @param time with its zone; null for the newest data
+     * @param archive null for the one that suits the time
+     */
+    BackupRun restore(String database, String time, String archive, String passphrase, String by)
+            throws RefusedException, InvalidConfigurationException;
+
+    /** Starts putting a restored database in the place of the live one, which is kept. */
+    BackupRun replaceLive(String restored, String by) throws RefusedException;
+
+    /** Stops and deletes a restored database. */
+    RestoredDatabaseView discard(String restored) throws RefusedException;
+
+    /** Starts a restore drill on this node. */
+    BackupRun drill(String passphrase, String by)
+            throws RefusedException, InvalidConfigurationException;
+
+    /** Starts the content check of an instance's standby, on the node that serves it. */
+    BackupRun compare(String instance, String by) throws RefusedException;
+
+    /** Asks all nodes what they are doing. */
+    BackupActivity activity(Locale locale) throws RefusedException;
+
+    /** Returns a recent run of any node. */
     BackupRun run(String id, Locale locale) throws RefusedException;
 
-    /** Returns a stage that completes when a run of this node has ended. */
+    /** Returns a stage that completes when a run has ended; at once for one of another node. */
     CompletionStage<BackupRun> completion(String id) throws RefusedException;
 
     /** Opens an archive of any node. */

@@ -64,7 +64,10 @@ public final class ArchiveKey {
 
     /** Reads the header at the start of {@code in} and checks the passphrase against it. */
     static ArchiveKey read(InputStream in, Passphrase passphrase) throws IOException {
-        byte[] header = in.readNBytes(HEADER_BYTES);
+        return of(in.readNBytes(HEADER_BYTES), passphrase);
+    }
+
+    static ArchiveKey of(byte[] header, Passphrase passphrase) throws IOException {
         int compared = Math.min(header.length, MAGIC.length);
         if (!Arrays.equals(header, 0, compared, MAGIC, 0, compared)) {
             throw new BackupException(

@@ -1,7 +1,7 @@
 package io.understudy.backup.archive;
 
 import io.understudy.backup.set.BlockReader;
-import io.understudy.storage.postgresql.tools.OfflinePostgres;
+import io.understudy.storage.registry.StorageEngines;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;
 import java.io.UTFDataFormatException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,10 +31,8 @@ public final class ArchiveReader implements Closeable {
     /** Receives the entries. What it does not read is checked and skipped. */
     public interface Visitor {
 
-        /** Returns the empty directory to unpack a database into; empty to only check it. */
-        default Optional<Path> database(BackupManifest.Database database) throws IOException {
-            return Optional.empty();
-        }
+        /** Receives the content of a store. */
+        default void store(Store store, InputStream content) throws IOException {}
 
         /** Receives a file of the event log or of an audit log. */
         default void log(String name, InputStream content) throws IOException {}
@@ -77,19 +74,25 @@ public final class ArchiveReader implements Closeable {
 
     /** Reads and checks the rest of the archive without storing anything. */
     public void verify() throws IOException {
-        read(new Visitor() {});
+        read(
+                new Visitor() {
+                    @Override
+                    public void store(Store store, InputStream content) throws IOException {
+                        StorageEngines.checkBackup(content);
+                    }
+                });
     }
 
     /** Reads the rest. Nothing that the visitor received may be used unless this returns. */
     public void read(Visitor visitor) throws IOException {
-        Map<String, BackupManifest.Database> expected = new HashMap<>();
+        Map<String, Store> expected = new HashMap<>();
         manifest.databases().forEach(database -> expected.put(database.entry(), database));
         try {
             for (Optional<String> next = entries.next(); next.isPresent(); next = entries.next()) {
                 String name = next.get();
-                BackupManifest.Database database = expected.remove(name);
+                Store database = expected.remove(name);
                 if (database != null) {
-                    OfflinePostgres.unpack(entries.content(), visitor.database(database));
+                    visitor.store(database, entries.content());
                 } else if (name.matches("events/[^/]+|audit/[^/]+/.+")) {
                     visitor.log(name, entries.content());
                 } else {
@@ -104,7 +107,19 @@ public final class ArchiveReader implements Closeable {
         }
     }
 
-    private static IOException classified(IOException e) {
+    /** Reads up to one store, and hands it to the visitor. What it receives is authenticated. */
+    public void readOnly(Store store, Visitor visitor) throws IOException {
+        try {
+            while (!entries.next().orElseThrow(BackupException::damaged).equals(store.entry())) {
+                // Skipping authenticates too.
+            }
+            visitor.store(store, entries.content());
+        } catch (IOException e) {
+            throw classified(e);
+        }
+    }
+
+    static IOException classified(IOException e) {
         return e instanceof EOFException
                         || e instanceof ZipException
                         || e instanceof StreamCorruptedException

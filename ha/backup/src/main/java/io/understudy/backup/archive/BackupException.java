@@ -7,6 +7,7 @@ import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.SingleLine;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 
 /** A backup cannot be written, read or restored. Carries translatable cause and next step. */
@@ -66,5 +67,11 @@ public final class BackupException extends PhrasedIOException {
         return new BackupException(
                 Phrase.of("backup.newer", what, ProductVersion.current()),
                 Phrase.of("backup.upgrade"));
+    }
+
+    /** Keeps the thread's flag, and returns what to throw. */
+    public static InterruptedIOException interrupted() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException(Phrase.of("heard.backup-interrupted").toString());
     }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
  * @param hosts the nodes that were reachable; the first one wrote the archive
  * @param documents the replicated documents by their space
  * @param epochs the newest known epoch of each instance
+ * @param databases every store that has an entry, also directories
  * @param warnings what is not included
  */
 public record BackupManifest(
@@ -34,7 +35,7 @@ public record BackupManifest(
         List<Host> hosts,
         Map<String, Document> documents,
         Map<String, Long> epochs,
-        List<Database> databases,
+        List<Store> databases,
         List<Phrase> warnings) {
 
     /** The directory of the event log's entries. */
@@ -62,20 +63,6 @@ public record BackupManifest(
 
         public String name() {
             return properties.get("node.name");
-        }
-    }
-
-    /** A replicated database. */
-    public record Database(String instance, String name) {
-
-        /** Returns the name of its entry, which is also its path in a data directory. */
-        public String entry() {
-            return "databases/" + this;
-        }
-
-        @Override
-        public String toString() {
-            return instance + "/" + name;
         }
     }
 
@@ -111,7 +98,7 @@ public record BackupManifest(
         }
         List<String> names = new ArrayList<>(documents.keySet());
         names.add(id);
-        databases.forEach(database -> names.addAll(List.of(database.instance(), database.name())));
+        databases.forEach(store -> names.add(store.instance()));
         for (String name : names) {
             if (!name.matches("[\\w-]+")) {
                 throw BackupException.unsafePath(name);

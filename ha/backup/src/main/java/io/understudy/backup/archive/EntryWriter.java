@@ -21,22 +21,31 @@ public final class EntryWriter {
 
     /** Adds an entry; {@code name} is a relative path. */
     public void add(String name, Content content) throws IOException {
-        out.writeUTF(name);
-        content.writeTo(
-                new OutputStream() {
-                    @Override
-                    public void write(int value) throws IOException {
-                        write(new byte[] {(byte) value}, 0, 1);
-                    }
+        content.writeTo(begin(name));
+        end();
+    }
 
-                    @Override
-                    public void write(byte[] bytes, int offset, int length) throws IOException {
-                        if (length > 0) {
-                            out.writeInt(length);
-                            out.write(bytes, offset, length);
-                        }
-                    }
-                });
+    /** Begins an entry, and returns the stream for its content. */
+    public OutputStream begin(String name) throws IOException {
+        out.writeUTF(name);
+        return new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (length > 0) {
+                    out.writeInt(length);
+                    out.write(bytes, offset, length);
+                }
+            }
+        };
+    }
+
+    /** Ends the entry that was begun. */
+    public void end() throws IOException {
         out.writeInt(0);
     }
 

@@ -14,6 +14,7 @@ import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +59,13 @@ public final class NodeRestore {
 
     private static final String STAGING = "restoring";
 
-    /** Turns an unpacked base backup into a database that is consistent and on disk. */
+    /** Unpacks stores. */
     @FunctionalInterface
     public interface Recovery {
-        void recover(BackupManifest.Database database, Path directory) throws IOException;
+        /**
+         * @param data stands for the node's data directory, into which its content is moved later
+         */
+        PreparedStore unpack(Store store, InputStream content, Path data) throws IOException;
     }
 
     /** Where the node is restored to. All paths are absolute. */
@@ -166,13 +171,7 @@ public final class NodeRestore {
         DurableFile.removeTree(staging);
         try {
             unpack(archive, awaiting.databases(), Optional.empty());
-            for (BackupManifest.Database database : awaiting.databases()) {
-                Path home = Files.createDirectories(data.resolve(database.entry()));
-                if (!Files.exists(home.resolve("data"))) {
-                    Files.move(staged(database), home.resolve("data"));
-                    DurableFile.syncDirectory(home);
-                }
-            }
+            merge(staging, data);
         } finally {
             DurableFile.removeTree(staging);
         }
@@ -180,38 +179,49 @@ public final class NodeRestore {
                 .write(data);
     }
 
-    private void unpack(
-            ArchiveReader archive, List<BackupManifest.Database> wanted, Optional<NodeName> logsOf)
-            throws IOException {
-        Files.createDirectory(staging);
-        archive.read(
-                new ArchiveReader.Visitor() {
-                    @Override
-                    public Optional<Path> database(BackupManifest.Database database)
-                            throws IOException {
-                        if (!wanted.contains(database)) {
-                            return Optional.empty();
-                        }
-                        Files.createDirectories(staged(database).getParent());
-                        return Optional.of(
-                                Files.createDirectory(
-                                        staged(database), CopyDirectory.permissions("rwx------")));
-                    }
-
-                    @Override
-                    public void log(String name, InputStream content) throws IOException {
-                        if (logsOf.isPresent()) {
-                            writeLog(logPath(name, logsOf.get(), archive.manifest()), content);
-                        }
-                    }
-                });
-        for (BackupManifest.Database database : wanted) {
-            recovery.recover(database, staged(database));
+    /** Moves what the target lacks. */
+    private static void merge(Path from, Path into) throws IOException {
+        for (Path entry : DurableFile.list(from)) {
+            Path target = into.resolve(entry.getFileName());
+            if (!Files.exists(target)) {
+                DurableFile.rename(entry, target);
+            } else if (Files.isDirectory(entry) && !entry.endsWith("data")) {
+                merge(entry, target);
+            }
         }
     }
 
-    private Path staged(BackupManifest.Database database) {
-        return staging.resolve(database.entry()).resolve("data");
+    /** Nothing outside the staging directory is replaced before every store is recovered. */
+    private void unpack(ArchiveReader archive, List<Store> wanted, Optional<NodeName> logsOf)
+            throws IOException {
+        Files.createDirectory(staging);
+        List<PreparedStore> stores = new ArrayList<>();
+        try {
+            archive.read(
+                    new ArchiveReader.Visitor() {
+                        @Override
+                        public void store(Store store, InputStream content) throws IOException {
+                            if (wanted.contains(store)) {
+                                stores.add(recovery.unpack(store, content, staging));
+                            }
+                        }
+
+                        @Override
+                        public void log(String name, InputStream content) throws IOException {
+                            if (logsOf.isPresent()) {
+                                writeLog(logPath(name, logsOf.get(), archive.manifest()), content);
+                            }
+                        }
+                    });
+            for (PreparedStore store : stores) {
+                store.recover();
+            }
+            for (PreparedStore store : stores) {
+                store.install();
+            }
+        } finally {
+            stores.forEach(ResourceStack::closeQuietly);
+        }
     }
 
     /** The node continues its own audit log, and keeps those of the others for searches. */
@@ -274,7 +284,7 @@ public final class NodeRestore {
                             new Epoch(epoch),
                             0,
                             holder,
-                            instance.databases().isEmpty()
+                            !instance.hasReplicatedData()
                                     ? Set.copyOf(List.of(instance.home(), instance.backup()))
                                     : Set.of(holder),
                             holder,

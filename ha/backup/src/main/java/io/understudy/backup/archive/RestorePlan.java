@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -171,6 +172,37 @@ public final class RestorePlan {
         return instances;
     }
 
+    /** Returns the instance of a store of the archive. */
+    public InstanceConfiguration instanceOf(Store store) throws BackupException {
+        return instances.stream()
+                .filter(one -> one.name().equals(store.instanceName()))
+                .findFirst()
+                .orElseThrow(BackupException::damaged);
+    }
+
+    /** Returns a store of the archive under the name that it has after the changes. */
+    public Store mapped(Store store) throws BackupException {
+        List<Store> before =
+                former.stream().flatMap(instance -> Store.of(instance).stream()).toList();
+        if (!before.contains(store)) {
+            throw BackupException.damaged();
+        }
+        return instances.stream()
+                .flatMap(instance -> Store.of(instance).stream())
+                .toList()
+                .get(before.indexOf(store));
+    }
+
+    /** Returns a password of the restored databases; see {@code DatabasePlace}. */
+    public Function<String, String> passwords() throws BackupException {
+        try {
+            return Secret.of(manifest.secret().getBytes(StandardCharsets.ISO_8859_1)).ofNodes()
+                    ::deriveHex;
+        } catch (SecretException e) {
+            throw BackupException.damaged();
+        }
+    }
+
     /** Returns the virtual addresses as the archive has them. */
     public Set<IpAddress> formerVirtualAddresses() {
         return former.stream()
@@ -189,7 +221,7 @@ public final class RestorePlan {
     }
 
     /** Returns the databases that {@code member} gets from the archive. */
-    List<BackupManifest.Database> databases(NodeName member, NodeName restored) {
+    List<Store> databases(NodeName member, NodeName restored) {
         Set<String> held =
                 instances.stream()
                         .filter(instance -> holder(instance, restored).equals(member))

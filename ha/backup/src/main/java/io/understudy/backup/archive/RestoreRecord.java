@@ -19,10 +19,7 @@ import java.util.Optional;
  * @param databases what this member must still take from the archive
  */
 public record RestoreRecord(
-        String archive,
-        Phase phase,
-        List<Member> members,
-        List<BackupManifest.Database> databases) {
+        String archive, Phase phase, List<Member> members, List<Store> databases) {
 
     static final String FILE = "restore.json";
 
@@ -37,8 +34,7 @@ public record RestoreRecord(
     }
 
     /** A member that is to join, and the databases that it must restore itself. */
-    public record Member(
-            OpenSeat seat, List<HostFile> files, List<BackupManifest.Database> databases) {}
+    public record Member(OpenSeat seat, List<HostFile> files, List<Store> databases) {}
 
     /** Reads the record; empty if the directory was not restored. */
     public static Optional<RestoreRecord> read(Path data) throws IOException {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A place where backups lie: a directory of this node, or the other node. Methods block. */
+/**
+ * A place where backups lie: a directory of this node, the other node, or off site. Methods block.
+ */
 public interface BackupLocation {
 
     /** Returns the complete backups of this cluster. */

@@ -47,7 +47,8 @@ final class ArchiveCatalog implements AutoCloseable {
         this.peers = new Peers(node);
         this.plans = plans;
         PeerServer server = node.server();
-        server.handle(PeerArchives.LIST, request -> new BackupArchives(views(own()), List.of()));
+        server.handle(
+                PeerArchives.LIST, request -> new BackupArchives(views(own()), List.of(), null));
         server.handleStream(
                 PeerArchives.READ, (request, out) -> Files.copy(ownFile(request.body()), out));
         server.handle(
@@ -80,10 +81,22 @@ final class ArchiveCatalog implements AutoCloseable {
                                     configured.requireUnchanged();
                                     return configured.list();
                                 }));
-        if (!plan.directory().equals(BackupPlan.INITIAL.directory())) {
+        if (plan.hasOwnDirectory()) {
             archives.addAll(new ArchiveDirectory(node, plan.local()).list());
         }
         return archives;
+    }
+
+    /** Returns whether the schedule's directory of this node has an archive. */
+    boolean isHere(String name) {
+        try {
+            return bounded(
+                    () ->
+                            Files.exists(
+                                    new ArchiveDirectory(node, plans.plan()).path().resolve(name)));
+        } catch (IOException hangs) {
+            return false;
+        }
     }
 
     /** Runs file operations that may hang, and waits a few seconds for them. */
@@ -99,7 +112,7 @@ final class ArchiveCatalog implements AutoCloseable {
     }
 
     /** An archive on a share is listed once. */
-    BackupArchives list() {
+    BackupArchives list(List<CatalogEntry> offSite) {
         Map<String, CatalogEntry> archives = new TreeMap<>(Comparator.reverseOrder());
         List<String> unreachable = new ArrayList<>();
         List<NodeName> nodes = new ArrayList<>(List.of(node.node().name()));
@@ -111,7 +124,7 @@ final class ArchiveCatalog implements AutoCloseable {
                 unreachable.add(name.value());
             }
         }
-        return new BackupArchives(views(archives.values()), unreachable);
+        return new BackupArchives(views(archives.values()), unreachable, views(offSite));
     }
 
     private List<CatalogEntry> list(NodeName name) throws IOException {
@@ -125,7 +138,11 @@ final class ArchiveCatalog implements AutoCloseable {
                 .map(ArchiveLocation::view)
                 .filter(archive -> archive.name().equals(name))
                 .findFirst()
-                .or(() -> list().archives().stream().filter(a -> a.name().equals(name)).findFirst())
+                .or(
+                        () ->
+                                list(List.of()).archives().stream()
+                                        .filter(a -> a.name().equals(name))
+                                        .findFirst())
                 .orElseThrow(
                         () ->
                                 new RefusedException(

@@ -4,7 +4,7 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.EntryWriter;
 import io.understudy.backup.catalog.CatalogEntry;
 import io.understudy.backup.catalog.Destination;
-import io.understudy.core.copy.Retention;
+import io.understudy.backup.repository.ArchiveName;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
@@ -22,19 +22,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -48,16 +44,12 @@ final class ArchiveDirectory implements ArchiveLocation {
 
     private static final long CHECK_EVERY_BYTES = 8L << 20;
     private static final String PARTIAL = ".part";
-    private static final DateTimeFormatter STAMP =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
 
     private final Destination destination;
     private final BackupPlan.Setup setup;
     private final Path path;
     private final String node;
     private final String prefix;
-    private final Pattern names;
 
     ArchiveDirectory(NodeAccess access, BackupPlan plan) {
         destination = new Destination(access.data(), plan.directory());
@@ -70,16 +62,22 @@ final class ArchiveDirectory implements ArchiveLocation {
                         + access.derive("cluster-backup/id").substring(0, 8)
                         + (plan.generation() == null ? "" : "-" + plan.generationId())
                         + "-";
-        names =
-                Pattern.compile(
-                        Pattern.quote(prefix)
-                                + "([0-9]{8}T[0-9]{6}\\.[0-9]{3}Z)-([\\w-]+)-(manual|scheduled)"
-                                + "\\.backup");
+    }
+
+    String prefix() {
+        return prefix;
+    }
+
+    Path path() {
+        return path;
     }
 
     String nameFor(Instant created, boolean scheduled) {
-        String kind = scheduled ? SCHEDULED : MANUAL;
-        return prefix + STAMP.format(created) + "-" + node + "-" + kind + ".backup";
+        return new ArchiveName(prefix, created, node, scheduled).toString();
+    }
+
+    private Optional<ArchiveName> own(String name) {
+        return ArchiveName.parse(name).filter(archive -> archive.prefix().equals(prefix));
     }
 
     /** Returns the complete archives, newest first. */
@@ -87,19 +85,14 @@ final class ArchiveDirectory implements ArchiveLocation {
     public List<CatalogEntry> list() throws IOException {
         List<CatalogEntry> archives = new ArrayList<>();
         for (String name : fileNames()) {
-            Matcher parts = names.matcher(name);
             File file = path.resolve(name).toFile();
-            if (parts.matches() && file.isFile()) {
-                archives.add(
-                        new CatalogEntry(
-                                name,
-                                parts.group(3),
-                                node,
-                                file.getPath(),
-                                STAMP.parse(parts.group(1), Instant::from),
-                                file.length(),
-                                Retention.Outcome.RESTORED));
-            }
+            own(name)
+                    .filter(archive -> file.isFile())
+                    .ifPresent(
+                            archive ->
+                                    archives.add(
+                                            ArchiveLocation.entry(
+                                                    archive, node, file.getPath(), file.length())));
         }
         return archives;
     }
@@ -209,8 +202,10 @@ final class ArchiveDirectory implements ArchiveLocation {
     /** Deletes the incomplete archives of this node. */
     void discardPartials() throws IOException {
         for (String name : fileNames()) {
-            Matcher parts = names.matcher(name.replaceFirst(Pattern.quote(PARTIAL) + "$", ""));
-            if (name.endsWith(PARTIAL) && parts.matches() && parts.group(2).equals(node)) {
+            if (name.endsWith(PARTIAL)
+                    && own(name.substring(0, name.length() - PARTIAL.length()))
+                            .filter(archive -> archive.node().equals(node))
+                            .isPresent()) {
                 Files.deleteIfExists(path.resolve(name));
             }
         }

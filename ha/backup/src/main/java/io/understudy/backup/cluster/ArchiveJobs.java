@@ -25,11 +25,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 
 /**
  * Starts the cluster backup jobs of this node under the cluster's lock, and records how they end.
@@ -38,26 +40,30 @@ public final class ArchiveJobs {
     private static final System.Logger LOG = System.getLogger(ArchiveJobs.class.getName());
     private static final String LOCK = "cluster-backup";
     private static final String CREATE = "create";
+
+    /** So many recent runs are told to the other nodes. */
+    private static final int TOLD = 10;
+
     private static final Duration STALL_LIMIT = Duration.ofMinutes(15);
 
     /** These runs have a repository of their own, so this cannot be mistaken for an instance. */
-    private static final InstanceName CLUSTER = InstanceName.of("cluster");
+    private static final InstanceName CLUSTER = InstanceName.of(RunSummary.CLUSTER);
 
-    /** A method of {@link ArchiveTask}. */
-    public interface Step {
-        void run(ArchiveTask task) throws IOException, RefusedException;
+    /** A method of a task. */
+    public interface Step<T extends ClusterTask> {
+        void run(T task) throws IOException, RefusedException;
     }
 
-    private record Active(ArchiveTask task, JobLocks.Entry lock) {}
+    private record Active(ClusterTask task, JobLocks.Entry lock) {}
 
-    private final ArchiveTask.Context context;
+    private final ClusterTask.Context context;
     private final NodeAccess node;
     private final JobPlatform jobs;
     private final RunRepository runs;
     private final Map<String, Active> active = new ConcurrentHashMap<>();
 
     /** Reports the backup that was running when this node last ended. */
-    ArchiveJobs(ArchiveTask.Context context, JobPlatform jobs) {
+    ArchiveJobs(ClusterTask.Context context, JobPlatform jobs) {
         this.context = context;
         this.node = context.node();
         this.jobs = jobs;
@@ -77,47 +83,129 @@ public final class ArchiveJobs {
                 Phrase.of("heard.backup-interrupted"), Phrase.of("backup.fix-and-repeat"));
     }
 
-    RunSummary create(Passphrase passphrase, BackupPlan plan, String by) throws RefusedException {
-        ArchiveDirectory target = new ArchiveDirectory(node, plan);
-        String name = target.nameFor(node.wall().instant(), by.equals(Run.SCHEDULE));
+    /**
+     * @param local whether the archive is for a command that fetches it
+     */
+    RunSummary create(Passphrase passphrase, boolean local, String by) throws RefusedException {
+        BackupPlan plan = context.plans().plan();
+        ArchiveDirectory target = new ArchiveDirectory(node, local ? plan.local() : plan);
+        Instant now = node.wall().instant();
+        Run run =
+                newRun(
+                        CopyRequest.Kind.BACKUP,
+                        RunSummary.CLUSTER,
+                        Optional.of(target.nameFor(now, by.equals(Run.SCHEDULE))),
+                        by,
+                        now);
         return start(
                 Job.CLUSTER_BACKUP,
-                newRun(CopyRequest.Kind.BACKUP, Optional.of(name), by),
-                passphrase,
-                target);
+                CREATE,
+                new ArchiveTask(context, run, passphrase, target, local));
+    }
+
+    /**
+     * Repeats the upload of a backup. The run keeps the time of the data, and counts as the newer
+     * one.
+     */
+    RunSummary upload(RunSummary failed) throws RefusedException {
+        Run run =
+                newRun(
+                        CopyRequest.Kind.BACKUP,
+                        RunSummary.CLUSTER,
+                        Optional.of(failed.archive()),
+                        failed.scheduled() ? Run.SCHEDULE : failed.by(),
+                        failed.started().plusMillis(1));
+        run.warnings(failed.warnings());
+        run.stores(failed.stores());
+        return start(
+                Job.CLUSTER_BACKUP_UPLOAD,
+                CREATE,
+                new ArchiveTask(
+                        context,
+                        run,
+                        null,
+                        new ArchiveDirectory(node, context.plans().plan()),
+                        false));
     }
 
     RunSummary verify(BackupArchive archive, Passphrase passphrase, String by)
             throws RefusedException {
+        Run run =
+                newRun(
+                        CopyRequest.Kind.DRILL,
+                        RunSummary.CLUSTER,
+                        Optional.of(archive.name()),
+                        by,
+                        node.wall().instant());
         return start(
                 Job.CLUSTER_BACKUP_VERIFY,
-                newRun(CopyRequest.Kind.DRILL, Optional.of(archive.name()), by),
-                passphrase,
-                new ArchiveDirectory(node, context.plans().plan()));
+                "verify",
+                new ArchiveTask(
+                        context,
+                        run,
+                        passphrase,
+                        new ArchiveDirectory(node, context.plans().plan()),
+                        false));
+    }
+
+    /**
+     * Starts a job that is no backup or verification.
+     *
+     * @param subject what it locks
+     */
+    RunSummary start(
+            Job job,
+            BackupRunKind kind,
+            String subject,
+            String by,
+            BiFunction<ClusterTask.Context, Run, ClusterTask> task)
+            throws RefusedException {
+        return start(
+                job,
+                subject,
+                task.apply(
+                        context,
+                        newRun(
+                                CopyRequest.Kind.RESTORE,
+                                kind.name(),
+                                Optional.empty(),
+                                by,
+                                node.wall().instant())));
     }
 
     /** Records a scheduled backup that cannot even start. */
     void failScheduled(Failure why) {
-        report(newRun(CopyRequest.Kind.BACKUP, Optional.empty(), Run.SCHEDULE), Optional.of(why));
+        report(
+                newRun(
+                        CopyRequest.Kind.BACKUP,
+                        RunSummary.CLUSTER,
+                        Optional.empty(),
+                        Run.SCHEDULE,
+                        node.wall().instant()),
+                Optional.of(why));
     }
 
-    private Run newRun(CopyRequest.Kind kind, Optional<String> archive, String by) {
-        List<String> parts = List.of(CLUSTER.value());
+    private Run newRun(
+            CopyRequest.Kind kind,
+            String part,
+            Optional<String> archive,
+            String by,
+            Instant begun) {
+        List<String> parts = List.of(part);
         return new Run(
                 UUID.randomUUID().toString(),
                 new CopyRequest(kind, CLUSTER, parts, archive, false, by),
                 parts,
                 node.node().name(),
-                node.wall().instant(),
+                begun,
                 node.nanos());
     }
 
-    private RunSummary start(Job job, Run run, Passphrase passphrase, ArchiveDirectory directory)
-            throws RefusedException {
-        ArchiveTask task = new ArchiveTask(context, run, passphrase, directory);
+    private RunSummary start(Job job, String subject, ClusterTask task) throws RefusedException {
+        Run run = task.run();
         JobLocks.Entry lock =
                 jobs.locks()
-                        .tryLock(LOCK, job == Job.CLUSTER_BACKUP ? CREATE : "verify", task.part())
+                        .tryLock(LOCK, subject, task.part())
                         .orElseThrow(
                                 () ->
                                         new RefusedException(
@@ -138,6 +226,15 @@ public final class ArchiveJobs {
         return runs.run(id).map(RunSummary::of);
     }
 
+    /** Returns the newest restores, drills and content checks of this node. */
+    List<RunSummary> recent() {
+        return runs.of(CLUSTER).stream()
+                .filter(run -> run.request().kind() == CopyRequest.Kind.RESTORE)
+                .limit(TOLD)
+                .map(RunSummary::of)
+                .toList();
+    }
+
     /** Completes when a run has ended and its lock is free. */
     Optional<CompletionStage<RunSummary>> completion(String id) {
         return Optional.ofNullable(active.get(id))
@@ -148,7 +245,10 @@ public final class ArchiveJobs {
     /** Returns when this node last began a scheduled backup. */
     Optional<Instant> lastScheduled() {
         return runs.of(CLUSTER).stream()
-                .filter(run -> run.request().by().equals(Run.SCHEDULE))
+                .filter(
+                        run ->
+                                run.request().by().equals(Run.SCHEDULE)
+                                        && run.request().kind() == CopyRequest.Kind.BACKUP)
                 .map(Run::begun)
                 .filter(begun -> !begun.isAfter(node.wall().instant()))
                 .findFirst();
@@ -178,18 +278,21 @@ public final class ArchiveJobs {
                 job.done(),
                 null,
                 null,
-                List.of());
+                List.of(),
+                null,
+                null);
     }
 
     /** Runs a step on the calling thread. A failure ends the run. */
-    public void execute(JobKey key, Step step) throws BackupException {
+    public <T extends ClusterTask> void execute(JobKey key, Class<T> type, Step<T> step)
+            throws BackupException {
         Active one = active.get(key.run());
         if (one == null) {
             throw new BackupException(interrupted().cause(), interrupted().next());
         }
         one.task().workOn(Thread.currentThread());
         try {
-            step.run(one.task());
+            step.run(type.cast(one.task()));
         } catch (IOException | RefusedException | RuntimeException e) {
             BackupException failure = BackupException.of(e);
             try {
@@ -243,11 +346,11 @@ public final class ArchiveJobs {
     }
 
     private void abort(String id, Failure why) {
-        end(id, Optional.of(why)).ifPresent(ArchiveTask::interrupt);
+        end(id, Optional.of(why)).ifPresent(ClusterTask::interrupt);
     }
 
     /** Only the first call counts. The result is reported before the lock is free. */
-    private Optional<ArchiveTask> end(String id, Optional<Failure> failure) {
+    private Optional<ClusterTask> end(String id, Optional<Failure> failure) {
         Active one = active.get(id);
         if (one == null || !one.task().claimEnd()) {
             return Optional.empty();
@@ -281,6 +384,19 @@ public final class ArchiveJobs {
                         "CLUSTER_BACKUP_FAILED",
                         Map.of("node", result.node(), "why", result.error()));
             }
+        } else if (result.kind() == BackupRunKind.DRILL) {
+            context.plans().record(result);
+            node.backupVerified(
+                    Optional.empty(),
+                    Objects.requireNonNullElse(result.archive(), "-"),
+                    failure.map(Failure::cause));
+            node.tell(
+                    Optional.empty(),
+                    failure.isEmpty() ? "INFO" : "WARNING",
+                    failure.isEmpty() ? "CLUSTER_DRILL_PASSED" : "CLUSTER_DRILL_FAILED",
+                    failure.isEmpty()
+                            ? Map.of("node", result.node(), "archive", result.archive())
+                            : Map.of("node", result.node(), "why", result.error()));
         }
         runs.note(run);
     }

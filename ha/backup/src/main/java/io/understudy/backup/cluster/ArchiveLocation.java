@@ -2,6 +2,7 @@ package io.understudy.backup.cluster;
 
 import io.understudy.backup.catalog.BackupLocation;
 import io.understudy.backup.catalog.CatalogEntry;
+import io.understudy.backup.repository.ArchiveName;
 import io.understudy.core.copy.Retention;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import java.io.IOException;
@@ -34,6 +35,17 @@ interface ArchiveLocation extends BackupLocation {
                 archive.path(),
                 Instant.parse(archive.created()),
                 archive.bytes(),
+                Retention.Outcome.RESTORED);
+    }
+
+    static CatalogEntry entry(ArchiveName archive, String node, String path, long bytes) {
+        return new CatalogEntry(
+                archive.toString(),
+                archive.scheduled() ? SCHEDULED : MANUAL,
+                node,
+                path,
+                archive.created(),
+                bytes,
                 Retention.Outcome.RESTORED);
     }
 }

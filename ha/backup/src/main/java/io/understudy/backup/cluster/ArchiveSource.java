@@ -5,25 +5,23 @@ import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.EntryReader;
 import io.understudy.backup.archive.EntryWriter;
 import io.understudy.backup.archive.RestorePlan;
+import io.understudy.backup.archive.Store;
+import io.understudy.backup.repository.ArchiveName;
 import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.peer.Secret;
+import io.understudy.cluster.trouble.Trouble;
 import io.understudy.cluster.witness.ProductVersion;
-import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.database.UncopiedTables;
-import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.view.ClusterBackupView.StoreKind;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.storage.replica.BaseBackups;
-import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -45,24 +43,18 @@ final class ArchiveSource {
             PeerEndpoint.nodeCall("/cluster-backup/host", Void.class, BackupManifest.Host.class);
     private static final PeerEndpoint<Void, InputStream> AUDIT =
             PeerEndpoint.stream("/cluster-backup/audit", Void.class);
-    private static final PeerEndpoint<BackupManifest.Database, InputStream> DATABASE =
-            PeerEndpoint.stream("/cluster-backup/database", BackupManifest.Database.class);
-    private static final PeerEndpoint<BackupManifest.Database, String[]> UNCOPIED =
-            PeerEndpoint.nodeCall(
-                    "/cluster-backup/uncopied", BackupManifest.Database.class, String[].class);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-    /** A base backup begins with a checkpoint, during which nothing is sent. */
-    private static final Duration DATABASE_TIMEOUT = Duration.ofMinutes(3);
 
     private static final int MAX_WARNINGS = 20;
 
     private final NodeAccess node;
     private final Peers peers;
+    private final StoreSource contents;
     private final Path nodeFile;
     private final Path secretFile;
 
-    ArchiveSource(NodeAccess node, Path nodeFile, Path secretFile) {
+    ArchiveSource(NodeAccess node, StoreSource contents, Path nodeFile, Path secretFile) {
+        this.contents = contents;
         this.node = node;
         this.peers = new Peers(node);
         this.nodeFile = nodeFile.toAbsolutePath();
@@ -76,9 +68,6 @@ final class ArchiveSource {
                             addOwnAuditLog(writer);
                             writer.finish();
                         });
-        node.server().handleStream(DATABASE, (request, out) -> copy(request.body(), out));
-        node.server()
-                .handle(UNCOPIED, request -> uncopiedHere(request.body()).toArray(String[]::new));
     }
 
     private BackupManifest.Host host() {
@@ -86,40 +75,24 @@ final class ArchiveSource {
     }
 
     /** Describes the cluster as it is now. Refuses one that could not be restored. */
-    BackupManifest manifest(String id, Instant created) throws IOException {
+    BackupManifest manifest(String id, Instant created, BackupPlan plan) throws IOException {
         List<Phrase> warnings = new ArrayList<>();
         List<BackupManifest.Host> hosts = hosts(warnings);
         Map<String, Document> documents = documents();
         Map<String, Long> epochs = new TreeMap<>();
-        List<BackupManifest.Database> databases = new ArrayList<>();
-        for (InstanceConfiguration instance : instances()) {
+        List<Store> databases = new ArrayList<>();
+        for (InstanceConfiguration instance : new Stores(node).instances()) {
             String name = instance.name().value();
             epochs.put(name, node.epoch(instance.name()));
-            for (DatabaseConfiguration one : instance.databases()) {
-                if (one.adoption().isPresent()) {
-                    warnings.add(Phrase.of("adopt.not-in-backup", name + "/" + one.name()));
-                } else {
-                    BackupManifest.Database database =
-                            new BackupManifest.Database(name, one.name());
-                    databases.add(database);
-                    uncopied(database).ifPresent(warnings::add);
+            for (Store store : Store.of(instance)) {
+                if (includes(store, instance, plan, warnings)) {
+                    databases.add(store);
                 }
             }
-            instance.files()
-                    .forEach(one -> warnings.add(Phrase.of("files.not-in-backup", one.path())));
             instance.hooks().stream()
                     .map(hook -> hook.run().get(0))
                     .distinct()
                     .forEach(program -> warnings.add(Phrase.of("backup.without-hook", program)));
-            instance.copies().stream()
-                    .flatMap(plan -> plan.databases().stream())
-                    .filter(cold -> cold.engine().replaces())
-                    .forEach(
-                            cold ->
-                                    warnings.add(
-                                            Phrase.of(
-                                                    "backup.without-cold",
-                                                    name + "/" + cold.name())));
         }
         for (BackupManifest.Host host : hosts) {
             host.skipped().stream()
@@ -145,39 +118,43 @@ final class ArchiveSource {
         return manifest;
     }
 
-    /** Names the tables that a base backup leaves empty. A node of an earlier release cannot. */
-    private Optional<Phrase> uncopied(BackupManifest.Database database) throws IOException {
-        NodeName active =
-                node.active(InstanceName.of(database.instance()))
-                        .orElseThrow(() -> notServed(database));
+    /** Returns whether a store is backed up, and notes what of it is not. */
+    private boolean includes(
+            Store store, InstanceConfiguration instance, BackupPlan plan, List<Phrase> warnings)
+            throws BackupException {
+        boolean bundled = Stores.kind(store, instance) == StoreKind.BUNDLED;
+        Optional<Phrase> exclusion = exclusion(store, instance, plan);
+        if (exclusion.isPresent()) {
+            warnings.add(exclusion.get());
+            return false;
+        }
+        NodeName active = contents.active(store);
         try {
-            List<String> tables =
-                    active.equals(node.node().name())
-                            ? uncopiedHere(database)
-                            : List.of(node.client().ask(active, UNCOPIED, database, TIMEOUT));
-            return tables.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                            Phrase.of(
-                                    "backup.without-unlogged",
-                                    database,
-                                    UncopiedTables.list(tables)));
+            List<String> tables = contents.uncopiedTables(store);
+            if (!tables.isEmpty()) {
+                warnings.add(
+                        Phrase.of("backup.without-unlogged", store, UncopiedTables.list(tables)));
+            }
+            return true;
         } catch (IOException e) {
-            return Optional.of(Phrase.of("backup.unlogged-unknown", database, active));
+            // A node of an earlier release sends only bundled databases.
+            warnings.add(
+                    bundled
+                            ? Phrase.of("backup.unlogged-unknown", store, active)
+                            : Phrase.of(
+                                    "backup.without-store", store, active, Trouble.describe(e)));
+            return bundled;
         }
     }
 
-    private List<String> uncopiedHere(BackupManifest.Database database) throws IOException {
-        try {
-            return keeper(database).uncopiedTables();
-        } catch (DatabaseException e) {
-            throw notCopied(database, e);
-        }
-    }
-
-    private BaseBackups keeper(BackupManifest.Database database) throws BackupException {
-        return node.keeper(InstanceName.of(database.instance()), database.name())
-                .orElseThrow(() -> notServed(database));
+    static Optional<Phrase> exclusion(
+            Store store, InstanceConfiguration instance, BackupPlan plan) {
+        return plan.exclusion(store, Stores.kind(store, instance) == StoreKind.BUNDLED)
+                .or(
+                        () ->
+                                store.asCold(instance)
+                                        .filter(cold -> !cold.backup())
+                                        .map(cold -> Phrase.of("backup.without-excluded", store)));
     }
 
     /** The file may have been edited since the start; the data needs the secret that is in use. */
@@ -219,20 +196,17 @@ final class ArchiveSource {
         return documents;
     }
 
-    private List<InstanceConfiguration> instances() {
-        return node.groups().stream().flatMap(group -> group.instances().stream()).toList();
-    }
-
-    /** Returns whether every instance with a database is served. */
+    /** Returns whether every instance with data is served. */
     boolean isAvailable() {
-        return instances().stream()
-                .allMatch(one -> one.databases().isEmpty() || node.active(one.name()).isPresent());
+        return new Stores(node)
+                .all().stream().allMatch(store -> node.active(store.instanceName()).isPresent());
     }
 
     /** Adds the entries that follow the manifest. */
-    void addEntries(BackupManifest manifest, EntryWriter writer) throws IOException {
-        for (BackupManifest.Database database : manifest.databases()) {
-            writer.add(database.entry(), out -> fetch(database, out));
+    void addEntries(BackupManifest manifest, ArchiveName archive, EntryWriter writer)
+            throws IOException {
+        for (Store database : manifest.databases()) {
+            writer.add(database.entry(), out -> contents.copy(database, archive, out));
         }
         addLogs(writer, BackupManifest.EVENTS, node.data().resolve("events").resolve("log"), true);
         addOwnAuditLog(writer);
@@ -280,47 +254,5 @@ final class ArchiveSource {
             end--;
         }
         return end;
-    }
-
-    private void fetch(BackupManifest.Database database, OutputStream out) throws IOException {
-        NodeName active =
-                node.active(InstanceName.of(database.instance()))
-                        .orElseThrow(() -> notServed(database));
-        if (active.equals(node.node().name())) {
-            copy(database, out);
-            return;
-        }
-        try (InputStream in = node.client().open(active, DATABASE, database, DATABASE_TIMEOUT)) {
-            in.transferTo(out);
-        } catch (IOException e) {
-            throw notCopied(database, e);
-        }
-    }
-
-    private void copy(BackupManifest.Database database, OutputStream out) throws IOException {
-        try {
-            keeper(database).copy(out);
-        } catch (DatabaseException e) {
-            throw e.getCause() instanceof BackupException own ? own : notCopied(database, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException(database.toString());
-        }
-    }
-
-    private static BackupException notServed(BackupManifest.Database database) {
-        return new BackupException(
-                Phrase.of("heard.backup-not-served", database), Phrase.of("backup.see-status"));
-    }
-
-    private static BackupException notCopied(BackupManifest.Database database, Exception cause) {
-        return cause instanceof BackupException own
-                ? own
-                : new BackupException(
-                        Phrase.of(
-                                "heard.backup-not-copied",
-                                database,
-                                BackupException.of(cause).phrase()),
-                        Phrase.of("backup.see-status"));
     }
 }

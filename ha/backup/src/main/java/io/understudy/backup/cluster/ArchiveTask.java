@@ -7,61 +7,55 @@ import io.understudy.backup.archive.ArchiveWriter;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.archive.Store;
+import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.Repository;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
 import io.understudy.core.copy.Retention;
-import io.understudy.node.access.NodeAccess;
+import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.node.face.RefusedException;
-import java.io.FilterInputStream;
+import io.understudy.os.io.Streams;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 
 /**
- * The steps of the jobs cluster-backup and cluster-backup-verify, for one run. The passphrase is
- * only here, and is dropped when the run ends.
+ * The steps that write, verify and upload an archive. The passphrase is only here, and is dropped
+ * when the run ends.
  */
-public final class ArchiveTask {
-
-    /** What all tasks of a node share. */
-    record Context(
-            NodeAccess node,
-            BackupPlanRepository plans,
-            ArchiveSource source,
-            ArchiveCatalog catalog,
-            Function<Passphrase, ArchiveKey> keys) {}
-
-    private final Context context;
-    private final Run run;
-    private final RunPart part;
+public final class ArchiveTask extends ClusterTask {
     private final Passphrase passphrase;
     private final ArchiveDirectory directory;
-    private final CompletableFuture<RunSummary> completion = new CompletableFuture<>();
-    private final AtomicBoolean ending = new AtomicBoolean();
-    private volatile long bytes;
-    private volatile long lastProgress;
-    private Thread worker;
+    private final boolean local;
 
-    ArchiveTask(Context context, Run run, Passphrase passphrase, ArchiveDirectory directory) {
-        this.context = context;
-        this.run = run;
-        this.part = run.parts().iterator().next();
+    /**
+     * @param passphrase null if the archive is only uploaded
+     * @param local whether a command fetches and deletes the archive, which then stays on the node
+     */
+    ArchiveTask(
+            Context context,
+            Run run,
+            Passphrase passphrase,
+            ArchiveDirectory directory,
+            boolean local) {
+        super(context, run);
+        this.local = local;
         this.passphrase = passphrase;
         this.directory = directory;
-        progress(0);
-        part.enter(RunPart.Step.PREPARING, null, () -> bytes);
     }
 
     /** Writes the archive under a temporary name. */
     public void write() throws IOException {
-        BackupManifest manifest = context.source().manifest(run.id(), run.begun());
-        run.warnings(manifest.warnings());
+        BackupManifest manifest =
+                context.source().manifest(run().id(), run().begun(), context.plans().plan());
+        run().warnings(manifest.warnings());
+        run().stores(manifest.databases().stream().map(Store::toString).toList());
         ArchiveKey key = context.keys().apply(passphrase);
+        ArchiveName name = ArchiveName.parse(archive()).orElseThrow();
         directory.write(
                 archive(),
                 out ->
@@ -69,7 +63,7 @@ public final class ArchiveTask {
                                 out,
                                 key,
                                 manifest,
-                                writer -> context.source().addEntries(manifest, writer)),
+                                writer -> context.source().addEntries(manifest, name, writer)),
                 this::progress);
     }
 
@@ -77,21 +71,66 @@ public final class ArchiveTask {
     public void check() throws IOException, RefusedException {
         verified(
                 () -> {
-                    read(Files.newInputStream(directory.partial(archive())));
+                    read(
+                            Files.newInputStream(directory.partial(archive())),
+                            Files.size(directory.partial(archive())));
                     directory.publish(archive());
                 });
     }
 
-    /** Deletes the archives that the retention does not keep. */
+    /** Deletes the archives in the directory that the retention does not keep. */
     public void prune() throws IOException {
-        Retention retention =
-                new Retention(context.plans().plan().keep(), Optional.empty(), Optional.empty());
-        directory.prune(retention, context.node().wall().instant(), Optional.of(archive()));
+        directory.prune(
+                retention(context.plans().plan().keep()),
+                node.wall().instant(),
+                Optional.of(archive()));
+    }
+
+    private static Retention retention(int keep) {
+        return new Retention(keep, Optional.empty(), Optional.empty());
+    }
+
+    /** Copies the archive to the off-site target, if there is one, and reads it back. */
+    public void upload() throws IOException {
+        if (!local && context.plans().plan().options().hasOffSite()) {
+            Path file = directory.path().resolve(archive());
+            enter(RunPart.Step.SENDING, Files.size(file));
+            try {
+                context.repositories().require().put(archive(), file, this::advance);
+            } catch (IOException e) {
+                BackupException failure = BackupException.of(e);
+                throw new BackupException(
+                        Phrase.of("backup.not-uploaded", failure.phrase()), failure.next());
+            }
+        }
+    }
+
+    /** Deletes the expired archives off site, and then the log that no archive needs. */
+    public void expire() throws IOException {
+        BackupPlan plan = context.plans().plan();
+        boolean offSite = plan.options().hasOffSite();
+        if (local || (offSite ? plan.offSiteKeep() == 0 : !plan.hasOwnDirectory())) {
+            return;
+        }
+        enterSilent(RunPart.Step.CHECKING);
+        Repository repository = context.repositories().require();
+        if (offSite) {
+            new OffSiteArchives(repository, context.repositories().list())
+                    .prune(
+                            retention(plan.offSiteKeep()),
+                            node.wall().instant(),
+                            Optional.of(archive()));
+        }
+        repository.delete(context.repositories().list().unneeded());
     }
 
     /** Reads and authenticates an archive of any node. */
     public void verify() throws IOException, RefusedException {
-        verified(() -> read(context.catalog().open(context.catalog().find(archive()))));
+        verified(
+                () -> {
+                    BackupArchive found = context.catalog().find(archive());
+                    read(context.catalog().open(found), found.bytes());
+                });
     }
 
     private interface Verification {
@@ -102,81 +141,31 @@ public final class ArchiveTask {
     private void verified(Verification verification) throws IOException, RefusedException {
         try {
             verification.run();
-            context.node().backupVerified(Optional.empty(), archive(), Optional.empty());
+            node.backupVerified(Optional.empty(), archive(), Optional.empty());
         } catch (IOException | RefusedException | RuntimeException e) {
-            context.node()
-                    .backupVerified(
-                            Optional.empty(),
-                            archive(),
-                            Optional.of(BackupException.of(e).phrase()));
+            node.backupVerified(
+                    Optional.empty(), archive(), Optional.of(BackupException.of(e).phrase()));
             throw e;
         }
     }
 
-    private void read(InputStream archive) throws IOException {
-        InputStream counted =
-                new FilterInputStream(archive) {
-                    private long done;
-
-                    @Override
-                    public int read(byte[] buffer, int offset, int length) throws IOException {
-                        int count = super.read(buffer, offset, length);
-                        done += Math.max(0, count);
-                        progress(done);
-                        return count;
-                    }
-                };
-        try (ArchiveReader reader = new ArchiveReader(counted, passphrase)) {
+    private void read(InputStream archive, long bytes) throws IOException {
+        enter(RunPart.Step.CHECKING, bytes);
+        try (ArchiveReader reader =
+                new ArchiveReader(Streams.counted(archive, this::advance), passphrase)) {
             reader.verify();
-            run.warnings(reader.manifest().warnings());
+            run().warnings(reader.manifest().warnings());
         }
     }
 
     private String archive() {
-        return part.set().orElseThrow();
+        return part().set().orElseThrow();
     }
 
-    private void progress(long done) {
-        bytes = Math.max(bytes, done);
-        lastProgress = context.node().nanos().getAsLong();
-    }
-
-    Duration idleTime() {
-        return Duration.ofNanos(context.node().nanos().getAsLong() - lastProgress);
-    }
-
-    /** Returns true for the first caller only. */
-    boolean claimEnd() {
-        return !ending.getAndSet(true);
-    }
-
-    Run run() {
-        return run;
-    }
-
-    RunPart part() {
-        return part;
-    }
-
-    CompletableFuture<RunSummary> completion() {
-        return completion;
-    }
-
-    /** Deletes what a failed backup has written. */
+    @Override
     void discard() throws IOException {
-        if (run.request().kind() == CopyRequest.Kind.BACKUP) {
+        if (run().request().kind() == CopyRequest.Kind.BACKUP) {
             Files.deleteIfExists(directory.partial(archive()));
-        }
-    }
-
-    /** Names the thread of the current step; null between steps. */
-    synchronized void workOn(Thread thread) {
-        worker = thread;
-    }
-
-    synchronized void interrupt() {
-        if (worker != null) {
-            worker.interrupt();
         }
     }
 }

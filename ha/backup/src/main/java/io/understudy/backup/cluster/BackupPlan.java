@@ -1,14 +1,17 @@
 package io.understudy.backup.cluster;
 
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.backup.archive.Store;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.copy.Due;
 import io.understudy.core.time.Schedule;
-import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
+import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.core.view.ClusterBackupView.StoreCoverage;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +31,7 @@ import java.util.Optional;
  * @param lastSuccess null if there is none, like {@code lastFailure}
  * @param setup null if the directory is the default, or was set by an earlier release
  * @param generation null if the cluster was never restored
+ * @param lastDrill null if there was none
  */
 record BackupPlan(
         String schedule,
@@ -38,7 +42,12 @@ record BackupPlan(
         RunSummary lastSuccess,
         RunSummary lastFailure,
         Setup setup,
-        Generation generation) {
+        Generation generation,
+        BackupOptions options,
+        RunSummary lastDrill) {
+    BackupPlan {
+        options = Objects.requireNonNullElse(options, BackupOptions.NONE);
+    }
 
     /**
      * One choice of the directory by an operator.
@@ -49,13 +58,38 @@ record BackupPlan(
     record Setup(String id, boolean mounted) {}
 
     static final BackupPlan INITIAL =
-            new BackupPlan("off", "cluster-backups", 7, "", Instant.EPOCH, null, null, null, null);
+            new BackupPlan(
+                    "off",
+                    "cluster-backups",
+                    7,
+                    "",
+                    Instant.EPOCH,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
 
-    private static final int MAX_KEEP = 1000;
+    static final int MAX_KEEP = 1000;
     private static final Duration OLD_WITHOUT_SCHEDULE = Duration.ofDays(7);
 
     /** Records an ended backup. Recording it again, or an older one, changes nothing. */
     BackupPlan with(RunSummary run) {
+        if (run.kind() == BackupRunKind.DRILL) {
+            return new BackupPlan(
+                    schedule,
+                    directory,
+                    keep,
+                    passphrase,
+                    settledUntil,
+                    lastSuccess,
+                    lastFailure,
+                    setup,
+                    generation,
+                    options,
+                    isNewer(run, lastDrill) ? run : lastDrill);
+        }
         boolean succeeded = run.error() == null;
         return new BackupPlan(
                 schedule,
@@ -68,7 +102,9 @@ record BackupPlan(
                 succeeded && isNewer(run, lastSuccess) ? run : lastSuccess,
                 !succeeded && isNewer(run, lastFailure) ? run : lastFailure,
                 setup,
-                generation);
+                generation,
+                options,
+                lastDrill);
     }
 
     /** Right after a restore, the stored generation is still that of the former cluster. */
@@ -89,7 +125,9 @@ record BackupPlan(
                 lastSuccess,
                 lastFailure,
                 setup,
-                own);
+                own,
+                options,
+                lastDrill);
     }
 
     String generationId() {
@@ -98,7 +136,27 @@ record BackupPlan(
 
     /** Returns this plan with the default directory. */
     BackupPlan local() {
-        return directory.equals(INITIAL.directory) ? this : INITIAL.with(generation);
+        return hasOwnDirectory() ? INITIAL.with(generation) : this;
+    }
+
+    boolean hasOwnDirectory() {
+        return !directory.equals(INITIAL.directory);
+    }
+
+    /** Returns how many scheduled archives the off-site target keeps; 0 for all. */
+    int offSiteKeep() {
+        return Objects.requireNonNullElse(options.offSiteKeep(), keep);
+    }
+
+    /** Returns why a backup leaves a store out on purpose. */
+    Optional<Phrase> exclusion(Store store, boolean bundled) {
+        if (options.exclude() == null) {
+            return bundled || times().isOff()
+                    ? Optional.empty()
+                    : Optional.of(Phrase.of("backup.without-opt-in", store));
+        }
+        return Optional.of(Phrase.of("backup.without-excluded", store))
+                .filter(any -> options.exclude().contains(store.toString()));
     }
 
     private static boolean isNewer(RunSummary run, RunSummary other) {
@@ -122,7 +180,9 @@ record BackupPlan(
                 lastSuccess,
                 lastFailure,
                 change.directory() == null ? setup : chosen,
-                generation);
+                generation,
+                options.with(change, times().isOff()),
+                lastDrill);
     }
 
     List<Problem> problems() {
@@ -146,6 +206,23 @@ record BackupPlan(
             problems.add(
                     new Problem(
                             "directory", Phrase.of("missing"), Phrase.of("backup.name-directory")));
+        }
+        problems.addAll(options.problems());
+        if (options.pointInTime() && !options.hasOffSite() && !hasOwnDirectory()) {
+            problems.add(
+                    new Problem(
+                            "pointInTime",
+                            Phrase.of("backup.needs-shared-place"),
+                            Phrase.of("backup.name-shared-place")));
+        }
+        if (problems.isEmpty()
+                && times().isOff()
+                && (options.pointInTime() || !options.drill().equals(BackupOptions.OFF))) {
+            problems.add(
+                    new Problem(
+                            "schedule",
+                            Phrase.of("is", schedule),
+                            Phrase.of("backup.needs-schedule")));
         }
         return problems;
     }
@@ -173,7 +250,13 @@ record BackupPlan(
                 directory,
                 keep,
                 !passphrase.isEmpty(),
-                times().next(now).map(time -> RunSummary.seconds(time.toInstant())).orElse(null));
+                times().next(now).map(time -> RunSummary.seconds(time.toInstant())).orElse(null),
+                options.offSite(),
+                offSiteKeep(),
+                options.pointInTime(),
+                Objects.requireNonNullElse(options.exclude(), List.of()),
+                options.drill(),
+                options.compare());
     }
 
     BackupState state(Instant now) {
@@ -190,7 +273,12 @@ record BackupPlan(
         return now.isAfter(lastSuccess.ended().plus(limit)) ? BackupState.OLD : BackupState.OK;
     }
 
-    ClusterBackupView view(ZonedDateTime now, BackupRun running, Locale locale) {
+    ClusterBackupView view(
+            ZonedDateTime now,
+            BackupRun running,
+            List<StoreCoverage> stores,
+            List<Phrase> problems,
+            Locale locale) {
         BackupState state = state(now.toInstant());
         Phrase message =
                 switch (state) {
@@ -206,7 +294,11 @@ record BackupPlan(
                 lastFailure == null ? null : lastFailure.view(locale),
                 running,
                 !times().isOff(),
-                scheduleView(now).nextRun());
+                scheduleView(now).nextRun(),
+                options.hasOffSite() ? options.offSite() : null,
+                stores,
+                problems.stream().map(problem -> problem.in(locale)).toList(),
+                lastDrill == null ? null : lastDrill.view(locale));
     }
 
     private static String time(RunSummary run, ZonedDateTime now) {

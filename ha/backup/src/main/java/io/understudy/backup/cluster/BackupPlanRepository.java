@@ -34,8 +34,8 @@ final class BackupPlanRepository {
     private final ReplicatedConfiguration document;
     private final ClusterCipher cipher;
 
-    /** At most one for each combination of success and schedule. */
-    private final Map<List<Boolean>, RunSummary> unsaved = new ConcurrentHashMap<>();
+    /** At most one for each combination of kind, success and schedule. */
+    private final Map<List<Object>, RunSummary> unsaved = new ConcurrentHashMap<>();
 
     BackupPlanRepository(NodeAccess node) {
         restored = Generation.ofDisk(node);
@@ -69,18 +69,21 @@ final class BackupPlanRepository {
 
     /** Returns the schedule's passphrase; empty if there is none, or the secret has changed. */
     Optional<Passphrase> passphrase() {
-        return cipher.decrypt(plan().passphrase())
-                .filter(text -> !text.isEmpty())
-                .map(Passphrase::of);
+        return decrypt(plan().passphrase()).map(Passphrase::of);
     }
 
-    String encrypt(Passphrase passphrase) {
-        return cipher.encrypt(passphrase.reveal());
+    Optional<String> decrypt(String stored) {
+        return cipher.decrypt(stored).filter(text -> !text.isEmpty());
+    }
+
+    /** Returns null for null. */
+    String encrypt(String secret) {
+        return secret == null ? null : cipher.encrypt(secret);
     }
 
     /** Records an ended backup. Does not block. */
     void record(RunSummary run) {
-        unsaved.put(List.of(run.error() == null, run.scheduled()), run);
+        unsaved.put(List.of(run.kind(), run.error() == null, run.scheduled()), run);
         flush();
     }
 

@@ -1,55 +1,69 @@
 package io.understudy.backup.cluster;
 
-import io.understudy.backup.api.ClusterBackups;
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.backup.api.ClusterBackups;
 import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.archive.Store;
+import io.understudy.backup.repository.RestorePoint;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.view.ClusterBackupView;
+import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
+import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.access.StandbyContents;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
-import io.understudy.text.Failure;
+import io.understudy.os.threads.Threads;
+import io.understudy.storage.replica.PeriodicTask;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster backups of one node: answers requests, and starts what the schedule says is due. */
 public final class ClusterBackupService implements ClusterBackups, AutoCloseable {
 
-    /** After a start, the other nodes and the newest plan must be known first. */
-    private static final Duration START_DELAY = Duration.ofMinutes(1);
-
-    /** A due backup waits this long for an instance that is starting or moving. */
-    private static final Duration AVAILABLE_WITHIN = Duration.ofMinutes(30);
-
     private final NodeAccess node;
     private final BackupPlanRepository plans;
-    private final ArchiveSource source;
     private final ArchiveCatalog catalog;
     private final ArchiveJobs jobs;
-    private final long started;
-    private final Instant startedAt;
-    private OptionalLong dueSince = OptionalLong.empty();
+    private final Repositories repositories;
+    private final LogShipper logs;
+    private final RestoredDatabases restored;
+    private final ContentChecks checks;
+    private final PeerStates states;
+    private final RecoveryRequests requests;
+    private final BackupScheduler scheduler;
+    private final PeriodicTask holding;
+    private final PeriodicTask upkeep;
+
+    /** Databases, peers and disks that hang must not block the timer. */
+    private final ExecutorService workers = Threads.shrinking("understudy-backup", 3, 8);
 
     /** The directory and its setup, as this node last tried to record them. */
     private volatile List<Object> remembered = List.of();
@@ -62,13 +76,60 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
             Function<Passphrase, ArchiveKey> keys) {
         this.node = node;
         plans = new BackupPlanRepository(node);
-        source = new ArchiveSource(node, nodeFile, secretFile);
+        repositories = new Repositories(node, plans);
+        logs = new LogShipper(node, plans, repositories, keys);
         catalog = new ArchiveCatalog(node, plans);
-        jobs =
-                new ArchiveJobs(
-                        new ArchiveTask.Context(node, plans, source, catalog, keys), platform);
-        startedAt = node.wall().instant();
-        started = node.nanos().getAsLong();
+        ArchiveSource source =
+                new ArchiveSource(node, new StoreSource(node, logs), nodeFile, secretFile);
+        ClusterTask.Context context =
+                new ClusterTask.Context(node, plans, source, catalog, repositories, logs, keys);
+        jobs = new ArchiveJobs(context, platform);
+        restored = new RestoredDatabases(node);
+        checks = new ContentChecks(node);
+        requests = new RecoveryRequests(node, jobs, restored, checks);
+        holding = new PeriodicTask(Duration.ZERO, workers, node.nanos());
+        upkeep = new PeriodicTask(Duration.ofSeconds(30), workers, node.nanos());
+        states = new PeerStates(node, this::ownState, () -> holding.startIfDue(this::hold));
+        scheduler = new BackupScheduler(context, jobs, requests, states);
+        logs.whenShipped(states::exchange);
+    }
+
+    private PeerStates.State ownState() {
+        Map<String, StandbyContents.Checked> results = new HashMap<>();
+        checks.results().forEach((store, checked) -> results.put(store.toString(), checked));
+        return new PeerStates.State(
+                node.node().name().value(),
+                logs.states(),
+                results,
+                jobs.recent(),
+                restored.views());
+    }
+
+    private void hold() {
+        logs.hold(states::log);
+    }
+
+    /** A standby that was rebuilt is compared again, so that it can count as in sync. */
+    private void upkeep() {
+        states.exchange();
+        restored.expire();
+        try {
+            List<Store> repaired = new ArrayList<>();
+            for (Map.Entry<Store, StandbyContents.Checked> one : checks.results().entrySet()) {
+                if (one.getValue().differs()
+                        && checks.isRepaired(one.getKey(), one.getValue().result().range())) {
+                    repaired.add(one.getKey());
+                }
+            }
+            if (!repaired.isEmpty()) {
+                requests.compare(repaired, Run.SCHEDULE);
+            }
+        } catch (RefusedException running) {
+            System.getLogger(ClusterBackupService.class.getName())
+                    .log(System.Logger.Level.DEBUG, "a content check is running", running);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Returns what runs the steps of the jobs. */
@@ -80,37 +141,12 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     public void tick() {
         plans.flush();
         jobs.abortStalled();
-        long nanos = node.nanos().getAsLong();
         BackupPlan plan = plans.plan();
         rememberDirectory(plan);
-        if (nanos - started < START_DELAY.toNanos()
-                || !plan.isDue(now(), jobs.lastScheduled().orElse(startedAt))
-                || !isScheduler()
-                || jobs.running(Locale.ROOT).isPresent()) {
-            dueSince = OptionalLong.empty();
-            return;
-        }
-        dueSince = OptionalLong.of(dueSince.orElse(nanos));
-        if (!source.isAvailable() && nanos - dueSince.getAsLong() < AVAILABLE_WITHIN.toNanos()) {
-            return;
-        }
-        Optional<Passphrase> passphrase = plans.passphrase();
-        if (passphrase.isEmpty()) {
-            jobs.failScheduled(
-                    new Failure(
-                            Phrase.of("heard.backup-passphrase-lost"),
-                            Phrase.of("backup.fix-and-repeat")));
-            return;
-        }
-        try {
-            jobs.create(passphrase.get(), plan, Run.SCHEDULE);
-        } catch (RefusedException locked) {
-            System.getLogger(ClusterBackupService.class.getName())
-                    .log(
-                            System.Logger.Level.DEBUG,
-                            "the scheduled backup waits for another",
-                            locked);
-        }
+        holding.startIfDue(this::hold);
+        upkeep.startIfDue(this::upkeep);
+        logs.ship();
+        scheduler.tick(plan);
     }
 
     /** Each node does this at once, because it may write its first archive only months later. */
@@ -132,26 +168,29 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         }
     }
 
-    /** Of the nodes that reach each other, the first by name runs the schedule. */
-    private boolean isScheduler() {
-        return new Peers(node)
-                .all().entrySet().stream()
-                        .filter(Map.Entry::getValue)
-                        .allMatch(peer -> node.node().name().compareTo(peer.getKey()) < 0);
-    }
-
     private ZonedDateTime now() {
         return ZonedDateTime.now(node.wall());
     }
 
     @Override
     public ClusterBackupView status(Locale locale) {
-        return plans.plan().view(now(), jobs.running(locale).orElse(null), locale);
+        Coverage coverage = new Coverage(node, plans.plan(), states, locale);
+        return coverage.plan()
+                .view(
+                        now(),
+                        jobs.running(locale).orElse(null),
+                        coverage.stores(),
+                        coverage.problems(repositories.problem()),
+                        locale);
     }
 
     @Override
     public BackupArchives archives() {
-        return catalog.list();
+        BackupOptions options = plans.plan().options();
+        return catalog.list(
+                options.hasOffSite()
+                        ? OffSiteArchives.entries(options.offSite(), repositories.index())
+                        : List.of());
     }
 
     @Override
@@ -159,14 +198,81 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
             throws RefusedException, InvalidConfigurationException {
         Passphrase chosen = passphrase(passphrase);
         requireNone(chosen.problem().stream().toList());
-        BackupPlan plan = local ? plans.plan().local() : plans.plan();
-        return jobs.create(chosen, plan, by).view(Locale.ROOT);
+        return jobs.create(chosen, local, by).view(Locale.ROOT);
     }
 
     @Override
     public BackupRun verify(String archive, String passphrase, String by)
             throws RefusedException, InvalidConfigurationException {
         return jobs.verify(catalog.find(archive), passphrase(passphrase), by).view(Locale.ROOT);
+    }
+
+    @Override
+    public BackupRun restore(
+            String database, String time, String archive, String passphrase, String by)
+            throws RefusedException, InvalidConfigurationException {
+        Optional<Instant> until;
+        try {
+            until = time == null ? Optional.empty() : RestorePoint.time(time);
+        } catch (BackupException e) {
+            throw new RefusedException(ErrorCode.MALFORMED_REQUEST, e.phrase(), e.next());
+        }
+        RestoreTask.Order order =
+                new RestoreTask.Order(
+                        requests.database(database),
+                        until.orElse(null),
+                        archive,
+                        passphrase(passphrase).reveal(),
+                        by);
+        for (RestoredDatabaseView earlier : activity(Locale.ROOT).restored()) {
+            if (order.store().equals(new Store(earlier.instance(), earlier.name()))) {
+                requests.discard(earlier);
+            }
+        }
+        return requests.restore(order).view(Locale.ROOT);
+    }
+
+    @Override
+    public BackupRun replaceLive(String id, String by) throws RefusedException {
+        return requests.replace(findRestored(id), by).view(Locale.ROOT);
+    }
+
+    @Override
+    public RestoredDatabaseView discard(String id) throws RefusedException {
+        RestoredDatabaseView found = findRestored(id);
+        requests.discard(found);
+        return found;
+    }
+
+    private RestoredDatabaseView findRestored(String id) throws RefusedException {
+        return activity(Locale.ROOT).restored().stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> RecoveryRequests.unknown(id));
+    }
+
+    @Override
+    public BackupRun drill(String passphrase, String by)
+            throws RefusedException, InvalidConfigurationException {
+        return requests.drill(passphrase(passphrase), by).view(Locale.ROOT);
+    }
+
+    @Override
+    public BackupRun compare(String instance, String by) throws RefusedException {
+        return requests.compare(instance, by).view(Locale.ROOT);
+    }
+
+    @Override
+    public BackupActivity activity(Locale locale) {
+        states.exchange();
+        List<PeerStates.State> all = states.all();
+        return new BackupActivity(
+                all.stream()
+                        .flatMap(state -> state.runs().stream())
+                        .sorted(Comparator.comparing(RunSummary::started).reversed())
+                        .map(run -> run.view(locale))
+                        .toList(),
+                all.stream().flatMap(state -> state.restored().stream()).toList());
     }
 
     private Passphrase passphrase(String given) throws InvalidConfigurationException {
@@ -192,15 +298,21 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                         jobs.find(id).stream(), Stream.of(plan.lastSuccess(), plan.lastFailure()))
                 .filter(run -> run != null && run.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> unknown(id))
-                .view(locale);
+                .map(run -> run.view(locale))
+                .or(
+                        () ->
+                                activity(locale).runs().stream()
+                                        .filter(run -> run.id().equals(id))
+                                        .findFirst())
+                .orElseThrow(() -> unknown(id));
     }
 
     @Override
     public CompletionStage<BackupRun> completion(String id) throws RefusedException {
-        return jobs.completion(id)
-                .orElseThrow(() -> unknown(id))
-                .thenApply(run -> run.view(Locale.ROOT));
+        Optional<CompletionStage<RunSummary>> own = jobs.completion(id);
+        return own.isPresent()
+                ? own.get().thenApply(run -> run.view(Locale.ROOT))
+                : CompletableFuture.completedFuture(run(id, Locale.ROOT));
     }
 
     private static RefusedException unknown(String id) {
@@ -238,13 +350,85 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                         change.schedule(),
                         change.directory(),
                         change.keep(),
-                        passphrase.map(plans::encrypt).orElse(null));
+                        plans.encrypt(passphrase.map(Passphrase::reveal).orElse(null)),
+                        change.offSite(),
+                        plans.encrypt(
+                                change.rcloneConfig() == null
+                                        ? null
+                                        : change.rcloneConfig().replace("\uFEFF", "")),
+                        change.offSiteKeep(),
+                        change.pointInTime(),
+                        excluded(change.exclude()),
+                        change.drill(),
+                        change.compare());
         Instant now = node.wall().instant();
         BackupPlan wanted = plans.plan().with(encrypted, null, now);
         requireNone(wanted.problems());
-        plans.change(encrypted, change.directory() == null ? null : setUp(wanted), now, by);
+        BackupPlan.Setup setup = change.directory() == null ? null : setUp(wanted);
+        boolean moved =
+                change.offSite() != null
+                        || change.rcloneConfig() != null
+                        || change.directory() != null
+                        || change.pointInTime() != null;
+        if (moved && (wanted.options().hasOffSite() || wanted.options().pointInTime())) {
+            test(wanted);
+        }
+        plans.change(encrypted, setup, now, by);
         rememberDirectory(plans.plan());
         return wanted.scheduleView(now());
+    }
+
+    /** Returns the full names of the stores that a user has typed; null for null. */
+    private List<String> excluded(List<String> typed) throws InvalidConfigurationException {
+        if (typed == null) {
+            return null;
+        }
+        List<Store> all = new Stores(node).all();
+        List<String> known = plans.plan().scheduleView(now()).exclude();
+        requireNone(
+                typed.stream()
+                        .filter(
+                                name ->
+                                        name == null
+                                                || !known.contains(name)
+                                                        && all.stream()
+                                                                .noneMatch(
+                                                                        store ->
+                                                                                store.isNamed(
+                                                                                        name)))
+                        .map(
+                                name ->
+                                        new Problem(
+                                                "exclude",
+                                                Phrase.of("is", String.valueOf(name)),
+                                                Phrase.of(
+                                                        "backup.name-store",
+                                                        all.stream()
+                                                                .map(Store::toString)
+                                                                .collect(
+                                                                        Collectors.joining(", ")))))
+                        .toList());
+        return all.stream()
+                .filter(store -> typed.stream().anyMatch(store::isNamed))
+                .map(Store::toString)
+                .toList();
+    }
+
+    private void test(BackupPlan plan) throws InvalidConfigurationException {
+        try {
+            repositories.test(plan);
+        } catch (IOException | RejectedExecutionException e) {
+            boolean offSite = plan.options().hasOffSite();
+            throw new InvalidConfigurationException(
+                    List.of(
+                            new Problem(
+                                    offSite ? "offSite" : "directory",
+                                    Phrase.of("backup.not-usable", BackupException.of(e).phrase()),
+                                    Phrase.of(
+                                            offSite
+                                                    ? "backup.check-target"
+                                                    : "backup.name-shared-place"))));
+        }
     }
 
     private BackupPlan.Setup setUp(BackupPlan plan) throws InvalidConfigurationException {
@@ -264,6 +448,10 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     @Override
     public void close() {
         jobs.interruptAll();
+        workers.shutdownNow();
+        logs.close();
+        restored.close();
+        repositories.close();
         catalog.close();
     }
 }

@@ -25,16 +25,22 @@ record RunSummary(
         long bytes,
         Phrase error,
         Phrase next,
-        List<Phrase> warnings) {
+        List<Phrase> warnings,
+        List<String> stores,
+        String step,
+        Long totalBytes) {
+    /**
+     * Names the part of a backup or verification, as released versions did; the others bear their
+     * kind.
+     */
+    static final String CLUSTER = "cluster";
 
     static RunSummary of(Run run) {
         CopyRunView.Part part = run.view().parts().get(0);
         boolean scheduled = run.request().by().equals(Run.SCHEDULE);
         return new RunSummary(
                 run.id(),
-                run.request().kind() == CopyRequest.Kind.BACKUP
-                        ? BackupRunKind.CREATE
-                        : BackupRunKind.VERIFY,
+                kind(run),
                 part.node(),
                 scheduled ? "schedule" : run.request().by(),
                 scheduled,
@@ -44,7 +50,20 @@ record RunSummary(
                 part.bytes(),
                 part.problem(),
                 part.next(),
-                run.warnings());
+                run.warnings(),
+                run.stores().orElse(null),
+                run.ended() ? null : part.step(),
+                part.ofBytes());
+    }
+
+    static BackupRunKind kind(Run run) {
+        String part = run.request().databases().get(0);
+        if (!part.equals(CLUSTER)) {
+            return BackupRunKind.valueOf(part);
+        }
+        return run.request().kind() == CopyRequest.Kind.BACKUP
+                ? BackupRunKind.CREATE
+                : BackupRunKind.VERIFY;
     }
 
     BackupRun view(Locale locale) {
@@ -62,7 +81,9 @@ record RunSummary(
                 bytes,
                 error == null ? null : error.in(locale),
                 next == null ? null : next.in(locale),
-                warnings.stream().map(warning -> warning.in(locale)).toList());
+                warnings.stream().map(warning -> warning.in(locale)).toList(),
+                step,
+                totalBytes);
     }
 
     static String seconds(Instant time) {

@@ -7,25 +7,21 @@ import io.understudy.backup.set.SetFolder;
 import io.understudy.backup.set.SetId;
 import io.understudy.backup.set.SetKey;
 import io.understudy.backup.set.SetSeal;
+import io.understudy.backup.source.ColdAccess;
 import io.understudy.backup.source.OwnEngine;
 import io.understudy.backup.source.ReplicatedEngine;
-import io.understudy.cluster.document.SavedFile;
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.os.files.DurableFile;
 import io.understudy.storage.StorageEngine;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.storage.snapshot.Access;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.Snapshots;
-import io.understudy.text.Phrase;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +29,6 @@ import java.util.Optional;
 
 /** Where the cold databases and their sets are on this node. */
 public final class Places implements EngineSource {
-
-    private static final String SCRATCH = "scratch";
 
     /** A folder and the key that it is used with. */
     private record Root(Path path, Optional<Path> key) {}
@@ -82,59 +76,7 @@ public final class Places implements EngineSource {
 
     @Override
     public Access access(ColdDatabase database) throws EngineException {
-        return new Access(
-                database.name(),
-                database.engine() == ColdDatabase.Engine.H2 ? directory(database) : database.host(),
-                database.port(),
-                database.user(),
-                password(database),
-                scratch());
-    }
-
-    /** One inside the data directory is the node's own, and made when it is needed. */
-    private String directory(ColdDatabase database) throws EngineException {
-        Path named = Path.of(database.host());
-        return named.isAbsolute() ? named.toString() : made(node.data().resolve(named)).toString();
-    }
-
-    private static Path made(Path directory) throws EngineException {
-        try {
-            DurableFile.makeDirectories(directory);
-            return directory;
-        } catch (IOException e) {
-            throw new EngineException(
-                    Phrase.of("heard.copy-no-directory", directory),
-                    Phrase.of("heard.do-data-directory"),
-                    e);
-        }
-    }
-
-    private static String password(ColdDatabase database) throws EngineException {
-        if (database.passwordFile().isEmpty()) {
-            return "";
-        }
-        Path file = Path.of(database.passwordFile().get());
-        try {
-            return SavedFile.password(file);
-        } catch (IOException e) {
-            throw new EngineException(
-                    Phrase.of("heard.copy-password-file", file, database.name()),
-                    Phrase.of("heard.do-password-line"),
-                    e);
-        }
-    }
-
-    private Path scratch() throws EngineException {
-        Path directory = made(node.data().resolve("copies").resolve(SCRATCH));
-        try {
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-            return directory;
-        } catch (IOException e) {
-            throw new EngineException(
-                    Phrase.of("heard.copy-open-directory", directory),
-                    Phrase.of("heard.do-data-directory"),
-                    e);
-        }
+        return ColdAccess.of(database, node.data());
     }
 
     /** Returns where sets of this plan are made here. */

@@ -11,14 +11,14 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.copy.Comparison;
 import io.understudy.core.copy.Finding;
 import io.understudy.core.copy.HostFacts;
-import io.understudy.core.copy.LinkFacts;
 import io.understudy.core.copy.LinkFacts.Port;
+import io.understudy.core.copy.LinkFacts;
 import io.understudy.core.copy.Side;
 import io.understudy.core.copy.TrialFacts;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.view.PreflightView;
 import io.understudy.core.view.PreflightView.Check;
+import io.understudy.core.view.PreflightView;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.Phrase;
 import java.time.Duration;
@@ -96,6 +96,8 @@ public final class Preflight implements AutoCloseable {
         List<String> schemas =
                 TrialFacts.worthTrying(checks).stream()
                         .filter(name -> plan.database(name).orElseThrow().engine().replaces())
+                        // A site's commands cannot dump a schema alone.
+                        .filter(name -> plan.database(name).orElseThrow().commands().isEmpty())
                         .toList();
         if (!schemas.isEmpty()) {
             NodeName from = servedThere ? peer : self;

@@ -8,7 +8,12 @@ public enum Job {
     ROLLBACK("rollback"),
     VERIFY("verify"),
     CLUSTER_BACKUP("cluster-backup"),
-    CLUSTER_BACKUP_VERIFY("cluster-backup-verify");
+    CLUSTER_BACKUP_VERIFY("cluster-backup-verify"),
+    CLUSTER_BACKUP_UPLOAD("cluster-backup-upload"),
+    CLUSTER_BACKUP_DRILL("cluster-backup-drill"),
+    DATABASE_RESTORE("database-restore"),
+    DATABASE_REPLACE("database-replace"),
+    CONTENT_CHECK("content-check");
 
     private final String jobName;
 

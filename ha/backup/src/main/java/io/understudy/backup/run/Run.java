@@ -44,8 +44,14 @@ public final class Run {
      * The run as it is kept on disk.
      *
      * @param warnings what a cluster backup leaves out; null in files of earlier releases
+     * @param stores what a cluster backup includes; null if unknown
      */
-    record Kept(CopyRunView run, String set, boolean replaceOwn, List<Phrase> warnings) {}
+    record Kept(
+            CopyRunView run,
+            String set,
+            boolean replaceOwn,
+            List<Phrase> warnings,
+            List<String> stores) {}
 
     private final String id;
     private final CopyRequest request;
@@ -53,6 +59,7 @@ public final class Run {
     private final Instant begun;
     private final Map<String, RunPart> parts = new LinkedHashMap<>();
     private volatile List<Phrase> warnings = List.of();
+    private volatile List<String> stores;
     private volatile Instant ended;
     private volatile boolean servicesStopped;
 
@@ -101,10 +108,11 @@ public final class Run {
                         run.by());
         run.parts().forEach(p -> parts.put(p.database(), RunPart.of(p, node, nanos)));
         warnings = Objects.requireNonNullElse(kept.warnings(), List.of());
+        stores = kept.stores();
     }
 
     Kept kept() {
-        return new Kept(view(), request.set().orElse(null), request.replaceOwn(), warnings);
+        return new Kept(view(), request.set().orElse(null), request.replaceOwn(), warnings, stores);
     }
 
     public String id() {
@@ -158,6 +166,14 @@ public final class Run {
 
     public void warnings(List<Phrase> found) {
         warnings = List.copyOf(found);
+    }
+
+    public Optional<List<String>> stores() {
+        return Optional.ofNullable(stores);
+    }
+
+    public void stores(List<String> included) {
+        stores = included;
     }
 
     public Optional<Instant> endedAt() {

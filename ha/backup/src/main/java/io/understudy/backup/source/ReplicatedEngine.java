@@ -5,7 +5,7 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.copy.HostFacts;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.BundledBackups;
 import io.understudy.storage.snapshot.Access;
 import io.understudy.storage.snapshot.Beside;
 import io.understudy.storage.snapshot.Dump;
@@ -50,8 +50,10 @@ public final class ReplicatedEngine extends ShelvedEngine {
                 .orElseThrow(() -> missing(of));
     }
 
-    private BaseBackups keeper(Access of) throws EngineException {
-        return node.keeper(instance(of).name(), of.database()).orElseThrow(() -> missing(of));
+    private BundledBackups keeper(Access of) throws EngineException {
+        return node.baseBackups(instance(of).name(), of.database())
+                .map(BundledBackups.class::cast)
+                .orElseThrow(() -> missing(of));
     }
 
     private static EngineException missing(Access of) {
@@ -76,7 +78,7 @@ public final class ReplicatedEngine extends ShelvedEngine {
 
     @Override
     public HostFacts.Engine facts(Access of) throws EngineException {
-        BaseBackups keeper = keeper(of);
+        BundledBackups keeper = keeper(of);
         long bytes = done(keeper::bytes);
         return new HostFacts.Engine(
                 "PostgreSQL", keeper.version(), bytes, bytes > 0, true, Map.of(), List.of());
@@ -84,7 +86,7 @@ public final class ReplicatedEngine extends ShelvedEngine {
 
     @Override
     public Dump dump(Access of) throws EngineException {
-        BaseBackups keeper = keeper(of);
+        BundledBackups keeper = keeper(of);
         return new PipedDump(
                 of.database(),
                 out -> {
@@ -95,7 +97,7 @@ public final class ReplicatedEngine extends ShelvedEngine {
 
     @Override
     public synchronized LoadingDump load(Access of, Beside into) throws EngineException {
-        BaseBackups keeper = keeper(of);
+        BundledBackups keeper = keeper(of);
         Shelf shelf = shelf(of);
         Path copy = done(() -> shelf.make(into.of(of.database())));
         return new ReplicatedLoad(keeper, copy, of.database());

@@ -1,7 +1,7 @@
 package io.understudy.backup.source;
 
 import io.understudy.os.io.ResourceStack;
-import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.BundledBackups;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.text.Phrase;
@@ -17,7 +17,7 @@ final class ReplicatedLoad implements LoadingDump {
     private final PipedOutputStream content = new PipedOutputStream();
     private final Piped<Path> work;
 
-    ReplicatedLoad(BaseBackups keeper, Path copy, String database) throws EngineException {
+    ReplicatedLoad(BundledBackups keeper, Path copy, String database) throws EngineException {
         try {
             PipedInputStream in = new PipedInputStream(content, Piped.ROOM);
             this.work =

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.backup.restore.HostRestore;
 import io.understudy.cluster.document.SavedFile;
 import io.understudy.cluster.join.HostFile;
 import io.understudy.cluster.member.Peering;
@@ -24,7 +25,9 @@ import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.EventView;
+import io.understudy.storage.restore.RestoreOptions;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -33,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +81,35 @@ class NodeRestoreTest {
     }
 
     private void restore(String... map) throws IOException {
-        restore(archive.write(), (database, unpacked) -> {}, map);
+        restore(archive.write(), NodeRestoreTest::store, map);
+    }
+
+    private static PreparedStore store(Store store, InputStream content, Path data)
+            throws IOException {
+        Files.copy(
+                content,
+                Files.createDirectories(data.resolve(store.entry()).resolve("data"))
+                        .resolve("content"));
+        return () -> {};
+    }
+
+    private PreparedStore unpackForReal(Store store, InputStream content, Path data)
+            throws IOException {
+        RestoreOptions options =
+                new RestoreOptions(
+                        ".restored",
+                        Optional.empty(),
+                        Optional.empty(),
+                        data.resolve("cache"),
+                        Optional.empty());
+        return new HostRestore(
+                        new RestorePlan(archive.manifest(), List.of(), Map.of()),
+                        BETA,
+                        options,
+                        Optional.empty(),
+                        Clock.systemUTC(),
+                        note -> {})
+                .unpack(store, content, data);
     }
 
     private Peering start(NodeName name, Secret secret) throws IOException {
@@ -211,14 +243,16 @@ class NodeRestoreTest {
         new Random(1).nextBytes(log);
         archive.logs.put("audit/beta/1.jsonl", log);
         byte[] cut = Arrays.copyOf(archive.write(), 250_000);
-        assertEquals("heard.backup-truncated", refusal(() -> restore(cut, (one, unpacked) -> {})));
+        assertEquals("heard.backup-truncated", refusal(() -> restore(cut, NodeRestoreTest::store)));
         assertNothingWritten();
     }
 
     @Test
     void aDatabaseThatDoesNotFitLeavesNothingBehind() throws IOException {
         archive.databaseBytes = 1L << 55;
-        assertEquals("heard.backup-no-space", refusal(this::restore));
+        assertEquals(
+                "heard.backup-no-space",
+                refusal(() -> restore(archive.write(), this::unpackForReal)));
         assertNothingWritten();
     }
 
@@ -237,7 +271,7 @@ class NodeRestoreTest {
     void aKilledRestoreCanBeRepeatedUnlessTheNodeHasRunSince() throws IOException {
         byte[] bytes = archive.write();
         NodeRestore.Recovery killed =
-                (database, unpacked) -> {
+                (database, content, data) -> {
                     throw new InternalError("killed");
                 };
         assertThrows(InternalError.class, () -> restore(bytes, killed));
@@ -246,7 +280,7 @@ class NodeRestoreTest {
         assertEquals("backup.occupied", refusal(this::restore));
         Files.delete(member);
         restore();
-        assertTrue(Files.exists(target.data().resolve("databases/nms/nms/data/backup_label")));
+        assertTrue(Files.exists(target.data().resolve("databases/nms/nms/data/content")));
     }
 
     @Test
@@ -273,11 +307,11 @@ class NodeRestoreTest {
             file.install(alpha);
         }
         try (ArchiveReader reader = TestArchive.open(archive.write())) {
-            new NodeRestore(new NodeRestore.Target(alpha, alpha, alpha), (one, unpacked) -> {})
+            new NodeRestore(new NodeRestore.Target(alpha, alpha, alpha), NodeRestoreTest::store)
                     .restoreDatabases(reader, RestoreRecord.read(alpha).orElseThrow());
         }
         assertEquals("old token\n", Files.readString(alpha.resolve("token")));
-        assertTrue(Files.exists(alpha.resolve("databases/lab/lab/data/global/pg_control")));
+        assertTrue(Files.exists(alpha.resolve("databases/lab/lab/data/content")));
         assertFalse(Files.exists(alpha.resolve(TestArchive.NMS.entry())));
     }
 }

@@ -25,8 +25,8 @@ import java.util.Map;
 final class TestArchive {
 
     static final Passphrase PASSPHRASE = Passphrase.of("correct horse battery");
-    static final BackupManifest.Database NMS = new BackupManifest.Database("nms", "nms");
-    static final BackupManifest.Database LAB = new BackupManifest.Database("lab", "lab");
+    static final Store NMS = new Store("nms", "nms");
+    static final Store LAB = new Store("lab", "lab");
     static final String GROUPS =
             """
             - group: campus

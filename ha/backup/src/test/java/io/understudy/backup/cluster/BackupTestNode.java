@@ -15,16 +15,17 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -61,6 +62,11 @@ public final class BackupTestNode implements AutoCloseable {
         volatile List<GroupConfiguration> groups = List.of();
         volatile Optional<NodeName> active = Optional.of(LoopbackNode.BETA);
         volatile boolean peerHeard = true;
+
+        /** How far the wall clock has been set back. */
+        volatile Duration clockBack = Duration.ZERO;
+
+        volatile Optional<ChangeLog> log = Optional.empty();
     }
 
     /** Creates the backups of a node from its node file and secret file. */
@@ -128,8 +134,10 @@ public final class BackupTestNode implements AutoCloseable {
             case "whenConfigured" -> null;
             case "active" -> shared.active;
             case "epoch" -> 3L;
-            case "keeper" -> Optional.of(new Keeper()).filter(any -> isActive());
-            case "wall" -> Clock.fixed(shared.now, ZoneOffset.UTC);
+            case "serves" -> isActive();
+            case "contents" -> Optional.empty();
+            case "baseBackups" -> Optional.of(new Keeper(shared.log)).filter(any -> isActive());
+            case "wall" -> Clock.fixed(shared.now.minus(shared.clockBack), ZoneOffset.UTC);
             case "nanos" -> (LongSupplier) () -> shared.now.toEpochMilli() * 1_000_000;
             case "backupVerified" -> verifications.add(((Optional<?>) arguments[2]).isEmpty());
             case "tell" -> events.add(arguments[1] + " " + arguments[2]);
@@ -150,13 +158,21 @@ public final class BackupTestNode implements AutoCloseable {
         if (paused) {
             return;
         }
-        List<ArchiveJobs.Step> steps =
-                job == Job.CLUSTER_BACKUP
-                        ? List.of(ArchiveTask::write, ArchiveTask::check, ArchiveTask::prune)
-                        : List.of(ArchiveTask::verify);
+        List<ArchiveJobs.Step<ArchiveTask>> steps =
+                switch (job) {
+                    case CLUSTER_BACKUP ->
+                            List.of(
+                                    ArchiveTask::write,
+                                    ArchiveTask::check,
+                                    ArchiveTask::prune,
+                                    ArchiveTask::upload,
+                                    ArchiveTask::expire);
+                    case CLUSTER_BACKUP_UPLOAD -> List.of(ArchiveTask::upload, ArchiveTask::expire);
+                    default -> List.of(ArchiveTask::verify);
+                };
         try {
-            for (ArchiveJobs.Step step : steps) {
-                backups.jobs().execute(key, step);
+            for (ArchiveJobs.Step<ArchiveTask> step : steps) {
+                backups.jobs().execute(key, ArchiveTask.class, step);
             }
             backups.jobs().complete(key);
         } catch (BackupException failed) {
@@ -165,21 +181,11 @@ public final class BackupTestNode implements AutoCloseable {
     }
 
     /** Writes a base backup of two empty files. */
-    private static final class Keeper implements BaseBackups {
-
-        @Override
-        public String version() {
-            return "18";
-        }
+    private record Keeper(Optional<ChangeLog> changeLog) implements BaseBackups {
 
         @Override
         public List<String> uncopiedTables() {
             return List.of("nms.public.cache");
-        }
-
-        @Override
-        public long bytes() {
-            return 0;
         }
 
         @Override
@@ -198,11 +204,6 @@ public final class BackupTestNode implements AutoCloseable {
             } catch (IOException e) {
                 throw new DatabaseException(Phrase.plain("not copied"), e);
             }
-        }
-
-        @Override
-        public void unpack(InputStream copy, Path root) {
-            throw new UnsupportedOperationException("a cluster backup unpacks without a node");
         }
     }
 

@@ -23,8 +23,11 @@ import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.storage.replica.ChangeLog;
+import io.understudy.storage.replica.DatabaseException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +38,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,7 +62,7 @@ class ClusterBackupServiceTest {
                     start: ["/usr/bin/understudy", "radius", "--config", "%s/radius.properties"]
                 databases:
                   - { name: nms, engine: postgresql, protection: synchronous }
-                  - { name: old, engine: h2, protection: cold, directory: h2 }
+                  - { name: old, engine: h2, protection: cold, directory: h2, backup: false }
             """;
 
     private final BackupTestNode.Shared shared = new BackupTestNode.Shared();
@@ -110,9 +114,14 @@ class ClusterBackupServiceTest {
         await().atMost(LIMIT).until(() -> node.backups.status(Locale.ROOT).state() == state);
     }
 
+    private static BackupScheduleChange change(
+            String schedule, String directory, Integer keep, String passphrase) {
+        return new BackupScheduleChange(
+                schedule, directory, keep, passphrase, null, null, null, null, null, null, null);
+    }
+
     private void schedule(String store, int keep) throws Exception {
-        alpha.backups.changeSchedule(
-                new BackupScheduleChange("02:30", store, keep, PASSPHRASE), "ann");
+        alpha.backups.changeSchedule(change("02:30", store, keep, PASSPHRASE), "ann");
     }
 
     @Test
@@ -206,7 +215,7 @@ class ClusterBackupServiceTest {
         pass(Duration.ofHours(1));
         assertEquals(List.of("WARNING CLUSTER_BACKUP_FAILED"), alpha.events);
         awaitState(beta, BackupState.FAILED);
-        assertTrue(beta.backups.status(Locale.CHINA).message().contains("数据库 nms/nms"));
+        assertTrue(beta.backups.status(Locale.CHINA).message().contains("没有节点为 nms/nms"));
         try (Stream<Path> left = Files.list(alpha.data.resolve("cluster-backups"))) {
             assertEquals(List.of(), left.toList());
         }
@@ -244,10 +253,10 @@ class ClusterBackupServiceTest {
     void anInvalidScheduleOrPassphraseIsRefusedWhole() {
         Map<String, BackupScheduleChange> invalid =
                 Map.of(
-                        "schedule", new BackupScheduleChange("25:00", null, 3, PASSPHRASE),
-                        "passphrase", new BackupScheduleChange("02:30", null, 3, null),
-                        "keep", new BackupScheduleChange("02:30", null, 0, PASSPHRASE),
-                        "directory", new BackupScheduleChange("02:30", "../secret", 3, PASSPHRASE));
+                        "schedule", change("25:00", null, 3, PASSPHRASE),
+                        "passphrase", change("02:30", null, 3, null),
+                        "keep", change("02:30", null, 0, PASSPHRASE),
+                        "directory", change("02:30", "../secret", 3, PASSPHRASE));
         invalid.forEach(
                 (field, change) ->
                         assertEquals(
@@ -303,7 +312,7 @@ class ClusterBackupServiceTest {
         Files.createDirectory(store);
         assertDirectoryRefused(beta, store);
         assertEquals(List.of("alpha", "beta"), alpha.backups.archives().unreachable());
-        alpha.backups.changeSchedule(new BackupScheduleChange(null, null, 3, null), "ann");
+        alpha.backups.changeSchedule(change(null, null, 3, null), "ann");
         assertDirectoryRefused(alpha, store);
 
         schedule(store.toString(), 2);
@@ -399,5 +408,89 @@ class ClusterBackupServiceTest {
         renewSecret();
         assertEquals(Set.of(origin, backUp(beta)), archives(store));
         assertEquals(Set.of(origin, backUp(alpha)), archives(store));
+    }
+
+    /** A log whose position counts the pieces that were read. */
+    private static final class CountingLog implements ChangeLog {
+        volatile boolean lost;
+        volatile String held = "";
+
+        @Override
+        public String position() {
+            lost = false;
+            return "0";
+        }
+
+        @Override
+        public End read(String from, OutputStream out) throws DatabaseException {
+            if (lost) {
+                throw new GapException(null);
+            }
+            return new End(Long.toString(Long.parseLong(from) + 1), true);
+        }
+
+        @Override
+        public boolean hold(String position) {
+            held = position;
+            return true;
+        }
+
+        @Override
+        public void release() {}
+    }
+
+    private void passMinutesUntil(Callable<Boolean> condition) {
+        await().atMost(LIMIT)
+                .until(
+                        () -> {
+                            pass(Duration.ofMinutes(1));
+                            return condition.call();
+                        });
+    }
+
+    private int windows() {
+        return beta.backups.status(Locale.ROOT).stores().get(0).windows().size();
+    }
+
+    @Test
+    void eachFaultOfTheSavedLogIsReportedAndFollowedByAWindow() throws Exception {
+        CountingLog log = new CountingLog();
+        shared.log = Optional.of(log);
+        Path share = Files.createDirectory(directory.resolve("share"));
+        alpha.backups.changeSchedule(
+                new BackupScheduleChange(
+                        "23:30",
+                        share.toString(),
+                        7,
+                        PASSPHRASE,
+                        null,
+                        null,
+                        null,
+                        true,
+                        null,
+                        null,
+                        null),
+                "ann");
+        passMinutesUntil(() -> windows() == 1);
+
+        Path away = Files.move(share, directory.resolve("away"));
+        passMinutesUntil(() -> beta.events.contains("WARNING CLUSTER_BACKUP_LOG_FAILED"));
+        String held = log.held;
+        assertTrue(
+                beta.backups.status(Locale.ROOT).problems().toString().contains(share.toString()));
+        Files.move(away, share);
+        passMinutesUntil(
+                () ->
+                        beta.events.contains("INFO CLUSTER_BACKUP_LOG_SAVED")
+                                && !log.held.equals(held));
+        assertEquals(1, windows());
+
+        log.lost = true;
+        passMinutesUntil(() -> windows() == 2);
+        assertEquals(1, Collections.frequency(beta.events, "WARNING CLUSTER_BACKUP_LOG_GAP"));
+
+        shared.clockBack = Duration.ofHours(1);
+        passMinutesUntil(
+                () -> Collections.frequency(beta.events, "WARNING CLUSTER_BACKUP_LOG_GAP") == 2);
     }
 }

@@ -6,9 +6,9 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.register.Suffrage;
 import io.understudy.core.config.group.GroupConfiguration;
-import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.node.NodeConfiguration.Role;
+import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceFacts;
@@ -19,6 +19,7 @@ import io.understudy.node.access.ColdData;
 import io.understudy.node.access.LastCopy;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
+import io.understudy.node.access.StandbyContents;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.text.Phrase;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -270,8 +272,18 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     }
 
     @Override
-    public Optional<BaseBackups> keeper(InstanceName instance, String database) {
+    public Optional<BaseBackups> baseBackups(InstanceName instance, String database) {
         return Optional.ofNullable(keepers.get(instance + "/" + database));
+    }
+
+    @Override
+    public Optional<StandbyContents> contents(InstanceName instance) {
+        return Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<Void> restart(InstanceName instance, Callable<Void> whileStopped) {
+        throw new UnsupportedOperationException("copies restart no instance");
     }
 
     @Override

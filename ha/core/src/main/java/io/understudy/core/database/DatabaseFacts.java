@@ -37,6 +37,9 @@ public record DatabaseFacts(
         Optional<Phrase> problem,
         Optional<Phrase> notice) {
 
+    /** Precedes the name of a store in {@link #differing}; no database has such a name. */
+    public static final String DIFFERS_PREFIX = "differs:";
+
     /** Refuses nulls. */
     public DatabaseFacts {
         Objects.requireNonNull(name, "name");
@@ -66,6 +69,15 @@ public record DatabaseFacts(
                         position,
                         problem,
                         other);
+    }
+
+    /**
+     * Tells the recovery that the standby's content of a store differs, as a further replica that
+     * never catches up. The standby is then not in sync, but commits go on waiting for it.
+     */
+    public static DatabaseFacts differing(String store, Phrase notice) {
+        return of(DIFFERS_PREFIX + store, DatabaseRole.PRIMARY, Optional.empty())
+                .noting(Optional.of(notice));
     }
 
     /** Returns the facts of a database that does not run. */

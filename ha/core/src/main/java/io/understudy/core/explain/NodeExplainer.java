@@ -3,9 +3,9 @@ package io.understudy.core.explain;
 import static io.understudy.core.explain.Sentences.of;
 import static io.understudy.core.explain.Sentences.span;
 
+import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
-import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
@@ -205,8 +205,8 @@ public final class NodeExplainer {
 
     private void database(DatabaseFacts d) {
         Optional<Phrase> told = d.problem().or(d::notice);
-        if (d.name().startsWith(DirectoryFacts.NAME_PREFIX)) {
-            String path = d.name().substring(DirectoryFacts.NAME_PREFIX.length());
+        if (d.name().startsWith(DirectoryConfiguration.STORE_PREFIX)) {
+            String path = d.name().substring(DirectoryConfiguration.STORE_PREFIX.length());
             String key = told.isPresent() ? "fact.directory-problem" : "fact.directory";
             fact(key, "path", path, "role", d.role(), "problem", told.orElse(Phrase.plain("")));
             return;
@@ -216,7 +216,7 @@ public final class NodeExplainer {
         fact(
                 told.isPresent() ? "fact.database-problem" : key,
                 "database",
-                d.name(),
+                d.name().replace(DatabaseFacts.DIFFERS_PREFIX, ""),
                 "role",
                 d.role(),
                 "problem",

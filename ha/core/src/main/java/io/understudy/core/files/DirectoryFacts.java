@@ -27,9 +27,6 @@ public record DirectoryFacts(
         long entries,
         Optional<Phrase> problem) {
 
-    /** Precedes the path in {@link #asReplica}; no database has such a name. */
-    public static final String NAME_PREFIX = "files:";
-
     /** Returns whether the standby's files are recent enough for it to take over. */
     public boolean current() {
         return lagWithin(configuration.maxLag());
@@ -42,7 +39,7 @@ public record DirectoryFacts(
      */
     public DatabaseFacts asReplica() {
         return new DatabaseFacts(
-                NAME_PREFIX + configuration.path(),
+                DirectoryConfiguration.STORE_PREFIX + configuration.path(),
                 role,
                 current(),
                 connected && lagWithin(configuration.maxLag().dividedBy(2)),

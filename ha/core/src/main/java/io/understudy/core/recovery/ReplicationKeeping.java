@@ -1,8 +1,8 @@
 package io.understudy.core.recovery;
 
+import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
-import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
@@ -77,7 +77,16 @@ final class ReplicationKeeping {
     }
 
     private static boolean isDirectory(DatabaseFacts replica) {
-        return replica.name().startsWith(DirectoryFacts.NAME_PREFIX);
+        return replica.name().startsWith(DirectoryConfiguration.STORE_PREFIX)
+                || isDifference(replica);
+    }
+
+    private static boolean isDifference(DatabaseFacts replica) {
+        return replica.name().startsWith(DatabaseFacts.DIFFERS_PREFIX);
+    }
+
+    private static boolean differs(Turn t) {
+        return t.s.facts.databases().stream().anyMatch(ReplicationKeeping::isDifference);
     }
 
     /** Returns whether there are databases to protect, and a directory that is not caught up. */
@@ -116,7 +125,8 @@ final class ReplicationKeeping {
             }
             case RECORDING_TOGETHER -> together(t);
             case TOGETHER -> {
-                if (gone(t) && mayGoAlone(t) || Pinning.toBeRecorded(t) && told(t)) {
+                if (gone(t) && (mayGoAlone(t) || differs(t))
+                        || Pinning.toBeRecorded(t) && told(t)) {
                     if (t.rules.recordsBeforeRelaxing()) {
                         t.s.replication = Replication.RECORDING_ALONE;
                         record(t, Set.of(t.self()));
@@ -270,7 +280,7 @@ final class ReplicationKeeping {
             }
             if (t.s.degraded.isPresent()) {
                 t.s.replication = Replication.ALONE;
-            } else if (!chosen && filesLate(t) && there(t, databases(t))) {
+            } else if (!chosen && filesLate(t) && (differs(t) || there(t, databases(t)))) {
                 keepDatabases(t);
             } else {
                 relax(t);

@@ -8,6 +8,8 @@ import java.util.List;
  *
  * @param message the state as one sentence
  * @param scheduled whether a schedule is on
+ * @param offSite the target of the archives, besides their directory
+ * @param problems what is wrong besides the last backup, each with a next step
  */
 public record ClusterBackupView(
         BackupState state,
@@ -16,8 +18,11 @@ public record ClusterBackupView(
         BackupRun lastFailure,
         BackupRun running,
         boolean scheduled,
-        String nextRun) {
-
+        String nextRun,
+        String offSite,
+        List<StoreCoverage> stores,
+        List<String> problems,
+        BackupRun lastDrill) {
     /** Whether the cluster has a recent backup. */
     public enum BackupState {
         NONE,
@@ -29,7 +34,11 @@ public record ClusterBackupView(
     /** What a run does. */
     public enum BackupRunKind {
         CREATE,
-        VERIFY
+        VERIFY,
+        RESTORE,
+        REPLACE,
+        DRILL,
+        COMPARE
     }
 
     /** How far a run is. */
@@ -60,7 +69,65 @@ public record ClusterBackupView(
             long bytes,
             String error,
             String next,
-            List<String> warnings) {}
+            List<String> warnings,
+            String step,
+            Long totalBytes) {}
+
+    /** What kind of store something is. */
+    public enum StoreKind {
+        BUNDLED,
+        ADOPTED,
+        DIRECTORY,
+        COLD
+    }
+
+    /** The seconds to which a database can be restored. */
+    public record RecoveryWindow(String from, String to) {}
+
+    /**
+     * The last content check of a standby.
+     *
+     * @param result EQUAL, DIFFERENT or INCONCLUSIVE
+     */
+    public record ContentCheck(String time, String result, String message) {}
+
+    /**
+     * A database or directory, and how it is protected.
+     *
+     * @param name of a directory: {@code files:} and its path
+     * @param backedUp when the last backup began, if it includes this store
+     * @param gap why it does not
+     */
+    public record StoreCoverage(
+            String instance,
+            String name,
+            StoreKind kind,
+            String backedUp,
+            String gap,
+            List<RecoveryWindow> windows,
+            ContentCheck contentCheck) {}
+
+    /**
+     * A database that is restored beside the live one.
+     *
+     * @param id that of the run which restored it
+     * @param time whose data it has
+     * @param command connects to it, as root on its node
+     */
+    public record RestoredDatabaseView(
+            String id,
+            String instance,
+            String name,
+            String node,
+            String time,
+            String directory,
+            String command) {}
+
+    /**
+     * The running and recent restores, drills and content checks of all nodes, and the restored
+     * databases.
+     */
+    public record BackupActivity(List<BackupRun> runs, List<RestoredDatabaseView> restored) {}
 
     /** An archive on a node. */
     public record BackupArchive(
@@ -70,15 +137,32 @@ public record ClusterBackupView(
      * The archives of all nodes, newest first.
      *
      * @param unreachable the nodes whose archives are not listed
+     * @param offSite as last listed
      */
-    public record BackupArchives(List<BackupArchive> archives, List<String> unreachable) {}
+    public record BackupArchives(
+            List<BackupArchive> archives, List<String> unreachable, List<BackupArchive> offSite) {}
 
     /**
      * The schedule.
      *
      * @param directory absolute, or relative to the data directory
      * @param keep how many scheduled archives a directory keeps, and how many manual ones
+     * @param offSite an rclone remote, or off
+     * @param offSiteKeep like {@code keep}; 0 if nothing is deleted there
+     * @param exclude the stores that are left out
+     * @param drill the schedule of restore drills
+     * @param compare the schedule of content checks
      */
     public record BackupSchedule(
-            String schedule, String directory, int keep, boolean passphraseSet, String nextRun) {}
+            String schedule,
+            String directory,
+            int keep,
+            boolean passphraseSet,
+            String nextRun,
+            String offSite,
+            int offSiteKeep,
+            boolean pointInTime,
+            List<String> exclude,
+            String drill,
+            String compare) {}
 }

@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
@@ -111,11 +112,18 @@ public interface NodeAccess {
     /** Returns the newest epoch of the instance that this node knows; 0: none. */
     long epoch(InstanceName instance);
 
+    /** Returns what backs up a replicated database; empty if this node has none of that name. */
+    Optional<BaseBackups> baseBackups(InstanceName instance, String database);
+
+    /** Returns the stores of an instance for the content check; empty if it has no place here. */
+    Optional<StandbyContents> contents(InstanceName instance);
+
     /**
-     * Returns what makes copies of a database that this node runs; empty where it runs none of that
-     * name.
+     * Stops an instance on this node without a takeover, runs some work, and starts it again.
+     *
+     * @return completes after the work, and fails with it
      */
-    Optional<BaseBackups> keeper(InstanceName instance, String database);
+    CompletionStage<Void> restart(InstanceName instance, Callable<Void> whileStopped);
 
     /** Returns the addresses by which a member is reached, the best first; never empty. */
     List<String> addresses(NodeName member);

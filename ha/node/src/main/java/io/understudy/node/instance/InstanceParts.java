@@ -1,6 +1,7 @@
 package io.understudy.node.instance;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
@@ -25,6 +26,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.host.process.StopMode;
 import io.understudy.host.volume.VolumeState;
 import io.understudy.host.volume.VolumeWatch;
+import io.understudy.node.access.StandbyContents;
 import io.understudy.node.address.AddressException;
 import io.understudy.node.address.VirtualAddresses;
 import io.understudy.node.hook.HookRunner;
@@ -33,6 +35,7 @@ import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.storage.backlog.StandbyBacklog;
 import io.understudy.storage.directory.ReplicatedFiles;
+import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Replica;
@@ -77,6 +80,7 @@ public final class InstanceParts implements AutoCloseable {
     private volatile VolumeWatch volumes;
     private final StandbyCopies copies;
     private final ReplicatedFiles files;
+    private final StandbyContents contents;
     private final StandbyBacklog backlog;
     private final VirtualAddresses addresses;
     private final HookRunner hooks;
@@ -119,6 +123,10 @@ public final class InstanceParts implements AutoCloseable {
         this.files = made.files().forInstance(configured.name(), () -> partner.map(Member::name));
         this.backlog =
                 new StandbyBacklog(engines, () -> StandbyBacklog.rounds(files), made.nanos());
+        this.contents =
+                new StandbyContents(
+                        made.data().resolve("content-checks").resolve(configured.name() + ".json"),
+                        this::openContents);
         files.configure(configured.files());
         addresses.guardPorts(configured.ports());
     }
@@ -223,7 +231,33 @@ public final class InstanceParts implements AutoCloseable {
         }
         List<DatabaseFacts> all = engines.values().stream().map(Replica::observe).toList();
         all.forEach(hung::observed);
-        return all;
+        return all.stream()
+                .map(one -> one.noting(contents.difference(one.name()).or(one::notice)))
+                .toList();
+    }
+
+    private Optional<Contents> openContents(String store) {
+        return store.startsWith(DirectoryConfiguration.STORE_PREFIX)
+                ? files.contents(store.substring(DirectoryConfiguration.STORE_PREFIX.length()))
+                : Optional.ofNullable(engines.get(store)).map(Replica::contents);
+    }
+
+    public StandbyContents contents() {
+        return contents;
+    }
+
+    /** Returns the stores whose content differs on the standby, while this node serves. */
+    public List<DatabaseFacts> differences() {
+        return coming.isEmpty() || frozen || partner.isEmpty()
+                ? List.of()
+                : configured.replicatedStores().stream()
+                        .flatMap(
+                                store ->
+                                        contents
+                                                .difference(store)
+                                                .map(why -> DatabaseFacts.differing(store, why))
+                                                .stream())
+                        .toList();
     }
 
     public ReplicatedFiles files() {
@@ -530,7 +564,9 @@ public final class InstanceParts implements AutoCloseable {
         }
     }
 
-    private StepOutcome follow(Epoch epoch) throws DatabaseException, InterruptedException {
+    private StepOutcome follow(Epoch epoch)
+            throws DatabaseException, IOException, InterruptedException {
+        contents.clear();
         files.follow(epoch);
         copies.follow(epoch, made.lossEpoch(configured, epoch), settings.timers().startLimit());
         return StepOutcome.DONE;

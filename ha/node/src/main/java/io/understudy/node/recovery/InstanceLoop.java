@@ -89,6 +89,7 @@ public final class InstanceLoop implements AutoCloseable {
         }
         if (step.step() == Step.DATABASE_STANDBY && situation.rebuildRequested()) {
             parts.instance().databases().forEach(one -> parts.engine(one.name()).requestRebuild());
+            parts.files().requestRebuild();
         }
         return LastCopySteps.covers(step.step())
                 ? all.lastCopies().carryOut(instance, step)

@@ -171,7 +171,8 @@ final class Observations {
             observed.remove(instance);
             return;
         }
-        List<DatabaseFacts> replicas = now.replicas();
+        List<DatabaseFacts> replicas =
+                Stream.concat(now.replicas().stream(), parts.differences().stream()).toList();
         if (before == null || !replicas.isEmpty() || !before.files().isEmpty()) {
             loop.post(new Event.Databases(replicas));
         }

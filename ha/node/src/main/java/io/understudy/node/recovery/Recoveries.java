@@ -42,6 +42,7 @@ import io.understudy.node.report.ReadReports;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +52,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -96,6 +99,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private final Observations observations;
     private final Set<InstanceName> stopping = ConcurrentHashMap.newKeySet();
     private final Set<InstanceName> servedAtRemoval = ConcurrentHashMap.newKeySet();
+    private final Map<InstanceName, Runnable> restarts = new ConcurrentHashMap<>();
     private final ReportMaker reporter;
     private final ReadReports read = new ReadReports();
 
@@ -469,11 +473,47 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     /** This node is none of the instance's any more: what it kept is set aside, to be of use. */
     private void leave(InstanceName instance, InstanceParts made) {
         made.close();
-        around.copies().setAside(instance, made, servedAtRemoval.remove(instance));
+        Runnable restart = restarts.remove(instance);
+        if (restart != null) {
+            restart.run();
+        }
+        if (restart == null || !isConfigured(instance)) {
+            around.copies().setAside(instance, made, servedAtRemoval.remove(instance));
+        }
         synchronized (this) {
             stopping.remove(instance);
             configure(configured);
         }
+    }
+
+    private synchronized boolean isConfigured(InstanceName name) {
+        return configured.stream()
+                .flatMap(group -> group.instances().stream())
+                .anyMatch(one -> one.name().equals(name) && one.concerns(around.node().name()));
+    }
+
+    /**
+     * See {@code NodeAccess.restart}. The instance is parked meanwhile, as at a stop of the node.
+     */
+    public synchronized CompletionStage<Void> restart(
+            InstanceName instance, Callable<Void> whileStopped) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        if (stoppingAll || !loops.containsKey(instance) || !stopping.add(instance)) {
+            done.completeExceptionally(
+                    new PhrasedIOException("node-stopping", around.node().name()));
+            return done;
+        }
+        restarts.put(
+                instance,
+                () -> {
+                    try {
+                        done.complete(whileStopped.call());
+                    } catch (Exception e) {
+                        done.completeExceptionally(e);
+                    }
+                });
+        loops.get(instance).post(new Event.Stop(false));
+        return done;
     }
 
     private boolean allStopped() {

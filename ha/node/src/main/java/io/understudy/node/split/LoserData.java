@@ -3,9 +3,9 @@ package io.understudy.node.split;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.view.SplitReport;
 import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitReport.SplitOutcome;
+import io.understudy.core.view.SplitReport;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.core.view.SplitsView.SplitCopyState;
 import io.understudy.node.access.ColdData;
@@ -179,7 +179,10 @@ public final class LoserData {
         try {
             if (zip.isPresent()) {
                 String extension =
-                        database.engine() == ColdDatabase.Engine.POSTGRESQL ? ".dump" : ".sql";
+                        database.engine() == ColdDatabase.Engine.POSTGRESQL
+                                        || database.commands().isPresent()
+                                ? ".dump"
+                                : ".sql";
                 zip.get()
                         .putNextEntry(
                                 new ZipEntry(

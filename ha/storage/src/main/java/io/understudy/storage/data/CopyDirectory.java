@@ -234,6 +234,13 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         DurableFile.syncDirectory(data.getParent());
     }
 
+    /** Gives the stopped copy a new name, under which {@link #prune} deletes it. */
+    public Path drop() throws IOException {
+        Path dropped = data.resolveSibling(droppedPrefix() + stamp());
+        DurableFile.rename(data, dropped);
+        return dropped;
+    }
+
     /** An operator may have put an expendable copy back into use. */
     private void moveData(Path target) throws IOException {
         if (Files.deleteIfExists(data.resolve(EXPENDABLE))) {
@@ -300,15 +307,6 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
     public void own(Path path) throws IOException {
         if (account.isPresent()) {
             account.get().own(path);
-        }
-    }
-
-    /** Empties a directory of a copy, keeping the directory. */
-    public static void empty(Path directory) throws IOException {
-        if (Files.isDirectory(directory)) {
-            for (Path entry : DurableFile.list(directory)) {
-                DurableFile.removeTree(entry);
-            }
         }
     }
 

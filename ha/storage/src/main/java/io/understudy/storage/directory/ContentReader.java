@@ -18,7 +18,7 @@ final class ContentReader {
     }
 
     /** Where a read ended, and the checksum of the bytes read. */
-    record Range(long end, String checksum) {}
+    public record Range(long end, String checksum) {}
 
     private final FileTree tree;
     private final ByteBuffer buffer = ByteBuffer.allocate(CHUNK_BYTES);

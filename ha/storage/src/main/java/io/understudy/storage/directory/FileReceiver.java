@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +53,9 @@ final class FileReceiver {
         }
         try {
             directory.state().open();
+            if (directory.takeRebuildRequest()) {
+                Files.deleteIfExists(directory.state().index());
+            }
             incoming.accept();
             while (true) {
                 receiveRound(handshake, incoming);

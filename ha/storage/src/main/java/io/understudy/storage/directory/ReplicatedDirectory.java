@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,6 +32,7 @@ final class ReplicatedDirectory {
     private volatile FileSender sender;
     private volatile FileReceiver receiver;
     private FileReceiver lastReceiver;
+    private final AtomicBoolean rebuildRequested = new AtomicBoolean();
 
     ReplicatedDirectory(FileContext context, DirectoryConfiguration configuration) {
         this.context = context;
@@ -115,6 +117,16 @@ final class ReplicatedDirectory {
             sender = null;
         }
         stopReceiver();
+    }
+
+    /** Ends the present connection; the next one begins without an index. */
+    synchronized void requestRebuild() {
+        rebuildRequested.set(true);
+        stopReceiver();
+    }
+
+    boolean takeRebuildRequest() {
+        return rebuildRequested.getAndSet(false);
     }
 
     private void stopReceiver() {

@@ -4,6 +4,7 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.lease.Epoch;
 import io.understudy.storage.directory.FileConnection.Message;
+import io.understudy.storage.replica.Contents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,6 +129,18 @@ public final class ReplicatedFiles {
             complete &= sender.isPresent() && sender.get().awaitRound(round.getValue(), deadline);
         }
         return complete;
+    }
+
+    /** Returns the files of a directory, for the content check. */
+    public Optional<Contents> contents(String path) {
+        return find(path).map(directory -> new DirectoryContents(directory, context.wall()));
+    }
+
+    /**
+     * Has this standby read all its files again, so that the next round replaces those that differ.
+     */
+    public void requestRebuild() {
+        directories.forEach(ReplicatedDirectory::requestRebuild);
     }
 
     public List<DirectoryFacts> facts() {

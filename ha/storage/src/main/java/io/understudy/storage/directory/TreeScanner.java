@@ -40,6 +40,23 @@ final class TreeScanner {
         return Optional.empty();
     }
 
+    /** As {@link #next}, but first skips the entries up to a path without reading them. */
+    Optional<FileEntry> nextAfter(String path) throws IOException {
+        while (!pending.isEmpty() && FileNames.compare(pending.peek(), path) <= 0) {
+            if (pending.peek().isEmpty() || (path + "/").startsWith(pending.peek() + "/")) {
+                String skipped = pending.peek();
+                Optional<FileEntry> found = next();
+                if (found.isPresent() && !found.get().path().equals(skipped)) {
+                    // The directory is gone, so the entry that was found comes after the path.
+                    return found;
+                }
+            } else {
+                pending.pop();
+            }
+        }
+        return next();
+    }
+
     private boolean isExcludedDirectory(FileEntry entry) {
         return entry.type() == FileEntry.Type.DIRECTORY && exclusions.matches(entry.path(), true);
     }

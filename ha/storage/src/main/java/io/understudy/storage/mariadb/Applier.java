@@ -12,7 +12,7 @@ final class Applier {
     /** Idle threads, and those behind a lock or another transaction, say that they are waiting. */
     private static final String WORKING =
             "SELECT id FROM information_schema.processlist"
-                    + " WHERE command IN ('Slave_SQL', 'Slave_worker') AND state NOT LIKE '%waiting%'";
+                    + " WHERE (command IN ('Slave_SQL', 'Slave_worker') /*!80000 OR user = 'system user' */) AND state NOT LIKE '%waiting%'";
 
     private Applier() {}
 

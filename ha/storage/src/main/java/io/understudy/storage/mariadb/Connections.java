@@ -1,6 +1,7 @@
 package io.understudy.storage.mariadb;
 
 import io.understudy.core.config.address.IpAddress;
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.storage.replica.ConnectionPool;
 import io.understudy.storage.replica.DatabasePlace;
 import java.net.InetAddress;
@@ -23,40 +24,42 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A few encrypted connections to one MariaDB server. Every wait has a limit. */
-final class Connections extends ConnectionPool {
+public final class Connections extends ConnectionPool {
 
-    static final Duration USUAL_LIMIT = Duration.ofSeconds(5);
+    public static final Duration USUAL_LIMIT = Duration.ofSeconds(5);
 
     private static final System.Logger LOG = System.getLogger(Connections.class.getName());
     private static final int KEPT = 3;
 
     /** Limits and modes that a site has set for its applications must not apply. */
     private static final String SESSION =
-            "SET max_statement_time = 0, wait_timeout = 86400, autocommit = 1, sql_mode = ''";
+            "SET /*M! max_statement_time = 0, */ /*!80000 max_execution_time = 0, information_schema_stats_expiry = 0, */ wait_timeout = 86400, autocommit = 1, sql_mode = ''";
 
     /** The account is unknown, locked, expired or blocked, or lacks its password or privileges. */
     private static final Set<Integer> ACCESS_DENIED =
-            Set.of(1044, 1045, 1129, 1130, 1142, 1227, 1251, 1698, 1820, 1862, 4151);
+            Set.of(1044, 1045, 1129, 1130, 1142, 1227, 1251, 1524, 1698, 1820, 1862, 3118, 4151);
 
     /** The server or the account has reached a limit on connections. */
     private static final Set<Integer> LIMIT_REACHED = Set.of(1040, 1203, 1226);
 
     private final Supplier<List<String>> hosts;
     private final int port;
+    private final boolean mysql;
     private final boolean local;
     private final String user;
     private final Supplier<String> password;
 
     private Connections(
             Supplier<List<String>> hosts,
-            int port,
+            DatabasePlace place,
             boolean local,
             String user,
             Supplier<String> password) {
         super(KEPT);
         this.hosts = hosts;
         this.local = local;
-        this.port = port;
+        this.port = place.port();
+        this.mysql = place.database().engine() == DatabaseConfiguration.Engine.MYSQL;
         this.user = user;
         this.password = password;
     }
@@ -68,28 +71,37 @@ final class Connections extends ConnectionPool {
     static Connections own(DatabasePlace place) {
         return new Connections(
                 () -> List.of(place.host()),
-                place.port(),
+                place,
                 true,
                 place.superuser(),
                 () -> MariaDbSettings.password(place, "superuser"));
     }
 
     /** To the other node's server, at the first of the addresses that answers. */
-    static Connections other(DatabasePlace place, Supplier<List<String>> hosts) {
+    public static Connections other(DatabasePlace place, Supplier<List<String>> hosts) {
         return new Connections(
                 hosts,
-                place.port(),
+                place,
                 false,
                 place.replicator(),
                 () -> MariaDbSettings.password(place, "replication"));
     }
 
+    /** Translates the names of MariaDB's replication variables in SQL that has no user's text. */
+    String translate(String sql) {
+        return mysql
+                ? sql.replace("semi_sync_master", "semi_sync_source")
+                        .replace("wait_no_slave", "wait_no_replica")
+                        .replaceAll("@@gtid_(binlog|slave)_pos", "@@gtid_executed")
+                : sql;
+    }
+
     /** Runs statements one after the other. */
-    void execute(String... statements) throws SQLException {
+    public void execute(String... statements) throws SQLException {
         execute(USUAL_LIMIT, statements);
     }
 
-    void execute(Duration limit, String... statements) throws SQLException {
+    public void execute(Duration limit, String... statements) throws SQLException {
         run(
                 limit,
                 connection -> {
@@ -103,7 +115,7 @@ final class Connections extends ConnectionPool {
     }
 
     /** Returns the rows of a query, with null as the empty string. */
-    List<Map<String, String>> rows(Duration limit, String sql) throws SQLException {
+    public List<Map<String, String>> rows(Duration limit, String sql) throws SQLException {
         return run(
                 limit,
                 connection -> {
@@ -130,15 +142,19 @@ final class Connections extends ConnectionPool {
     }
 
     /** Returns the first value of a query; empty text if there is none. */
-    String value(String sql) throws SQLException {
+    public String value(String sql) throws SQLException {
         return column(sql).stream().findFirst().orElse("");
     }
 
-    /** Returns the result of SHOW STATUS or SHOW VARIABLES. */
+    /** Returns the result of SHOW STATUS or SHOW VARIABLES, by MariaDB's names. */
     Map<String, String> variables(Duration limit, String sql) throws SQLException {
         return rows(limit, sql).stream()
                 .collect(
-                        Collectors.toMap(row -> row.get("Variable_name"), row -> row.get("Value")));
+                        Collectors.toMap(
+                                row ->
+                                        row.get("Variable_name")
+                                                .replace("semi_sync_source", "semi_sync_master"),
+                                row -> row.get("Value")));
     }
 
     /** Returns whether a new connection gets any answer, even an error, within the limit. */
@@ -206,7 +222,7 @@ final class Connections extends ConnectionPool {
     }
 
     /** Returns a string literal; these sessions have the default escape rules. */
-    static String literal(String text) {
+    public static String literal(String text) {
         return "'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
     }
 

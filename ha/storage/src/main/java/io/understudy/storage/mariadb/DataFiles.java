@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Understudy's own files in a MariaDB data directory. They move with the data. */
-record DataFiles(CopyDirectory directory) {
+public record DataFiles(CopyDirectory directory) {
 
-    static final String BINLOG = "understudy-bin";
+    public static final String BINLOG = "understudy-bin";
     static final String RELAY_LOG = "understudy-relay";
     static final String MASTER_INFO = "understudy-master.info";
     static final String RELAY_INFO = "understudy-relay.info";
@@ -67,7 +67,7 @@ record DataFiles(CopyDirectory directory) {
         DurableFile.syncDirectory(directory.data());
     }
 
-    Optional<Epoch> primaryEpoch() throws IOException {
+    public Optional<Epoch> primaryEpoch() throws IOException {
         return read(PRIMARY).map(text -> new Epoch(Long.parseLong(text.strip())));
     }
 
@@ -76,7 +76,7 @@ record DataFiles(CopyDirectory directory) {
         Files.deleteIfExists(file(DIVERGED));
     }
 
-    void markDiverged() throws IOException {
+    public void markDiverged() throws IOException {
         write(directory.data(), DIVERGED, "");
     }
 
@@ -85,7 +85,7 @@ record DataFiles(CopyDirectory directory) {
     }
 
     /** Must be on disk before the copy acknowledges anything: from now on its relay log counts. */
-    void becomesReplica() throws IOException {
+    public void becomesReplica() throws IOException {
         if (Files.exists(file(PRIMARY))) {
             DurableFile.rename(file(PRIMARY), file(FORMER_PRIMARY));
         }
@@ -101,7 +101,7 @@ record DataFiles(CopyDirectory directory) {
     }
 
     /** Returns the numbered files of a log, the oldest first. */
-    List<Path> logs(String name) throws IOException {
+    public List<Path> logs(String name) throws IOException {
         return DurableFile.list(directory.data()).stream()
                 .filter(file -> file.getFileName().toString().matches(name + "\\.\\d+"))
                 .sorted(Comparator.comparingLong(file -> number(file.toString())))
@@ -116,7 +116,7 @@ record DataFiles(CopyDirectory directory) {
      * Makes a stopped server forget its primary, whose files may be stale after a crash, and lists
      * the relay logs that are still to be applied. A primary has applied all that matters of them.
      */
-    List<Path> prepareRelayLogs() throws IOException {
+    void prepareRelayLogs() throws IOException {
         Files.deleteIfExists(file(MASTER_INFO));
         Files.deleteIfExists(file(RELAY_INFO));
         List<Path> kept = new ArrayList<>();
@@ -133,7 +133,6 @@ record DataFiles(CopyDirectory directory) {
                 kept.stream()
                         .map(log -> "./" + log.getFileName() + "\n")
                         .collect(Collectors.joining()));
-        return kept;
     }
 
     /**

@@ -144,7 +144,8 @@ final class FollowCommand {
             while (System.nanoTime() - deadline < 0) {
                 gate.checkNotCut();
                 try {
-                    List<Map<String, String>> rows = primary.rows(Duration.ofSeconds(2), question);
+                    List<Map<String, String>> rows =
+                            primary.rows(Duration.ofSeconds(2), primary.translate(question));
                     if (!rows.isEmpty()) {
                         return new Primary(
                                 new Lineage(rows.get(0).get("value")),
@@ -199,7 +200,10 @@ final class FollowCommand {
             connect(upstream, limit);
         } catch (ReplicationChannel.ApplyException e) {
             return Optional.of(
-                    new Obstacle(Phrase.cause(e), retentionOfReplica(epoch), !files.hasDiverged()));
+                    new Obstacle(
+                            Phrase.cause(e),
+                            superseded ? Retention.LATEST : retentionOfReplica(epoch),
+                            !files.hasDiverged()));
         }
         return awaitStream(epoch, primary, limit);
     }

@@ -32,17 +32,17 @@ final class Housekeeping {
             SHOW GLOBAL VARIABLES WHERE variable_name IN ('sql_mode', 'character_set_server',
               'collation_server', 'lower_case_table_names', 'max_allowed_packet', 'max_connections',
               'time_zone', 'system_time_zone', 'innodb_buffer_pool_size', 'default_storage_engine',
-              'tx_isolation', 'wait_timeout', 'skip_name_resolve', 'require_secure_transport')
+              'tx_isolation', 'transaction_isolation', 'wait_timeout', 'skip_name_resolve', 'require_secure_transport')
             """;
 
     /** The query for MEMORY tables opens every table's definition. */
     private static final Duration TABLES_INTERVAL = Duration.ofMinutes(1);
 
-    private static final String IN_MEMORY =
+    private static final String TABLES =
             """
             SELECT concat(table_schema, '.', table_name) FROM information_schema.tables
             WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
-              AND engine = 'MEMORY' ORDER BY 1
+            AND %s ORDER BY 1
             """;
 
     private final ReplicationChannel replica;
@@ -80,11 +80,14 @@ final class Housekeeping {
         return warning.or(() -> role == DatabaseRole.STANDBY ? difference : Optional.empty());
     }
 
+    static List<String> uncopiedTables(ReplicationChannel replica) throws SQLException {
+        return replica.own().column(TABLES.formatted(replica.server().dialect().uncopiedEngines()));
+    }
+
     private void findMemoryTables() {
         try {
             inMemory =
-                    UncopiedTables.notice(
-                            replica.own().column(IN_MEMORY), "ALTER TABLE ... ENGINE=InnoDB");
+                    UncopiedTables.notice(uncopiedTables(replica), "ALTER TABLE ... ENGINE=InnoDB");
         } catch (SQLException e) {
             LOG.log(System.Logger.Level.DEBUG, "MEMORY tables are looked for later", e);
         }
@@ -128,8 +131,11 @@ final class Housekeeping {
     private Optional<Phrase> pendingUpgrade() throws IOException, SQLException {
         Optional<String> upgraded =
                 new DataFiles(replica.host().directory()).upgradedTo().map(Housekeeping::series);
-        String running = series(replica.own().value("SELECT @@version"));
-        return upgraded.filter(old -> !old.equals(running))
+        String version = replica.own().value("SELECT @@version");
+        String running = series(version);
+        // MySQL upgrades its tables by itself.
+
+        return upgraded.filter(old -> version.contains("MariaDB") && !old.equals(running))
                 .map(old -> Phrase.of("heard.mariadb-upgrade", replica.place(), running, old));
     }
 
@@ -162,7 +168,8 @@ final class Housekeeping {
                 Duration.ofSeconds(
                         Long.parseLong(replica.own().value("SELECT @@binlog_expire_logs_seconds")));
         int first =
-                new BinlogRetention(expiry, MariaDbSettings.BINLOG_BUDGET).firstKept(logs, needed);
+                new BinlogRetention(expiry, MariaDbSettings.BINLOG_BUDGET)
+                        .firstKept(logs, Math.min(needed, BinaryLog.heldFile(replica.place())));
         if (first > 0) {
             replica.own().execute("PURGE BINARY LOGS TO '" + files.get(first).getFileName() + "'");
         }

@@ -15,9 +15,11 @@ record Lineage(String id) {
 
     /** Durably gives a copy a new lineage, so that the other copy is rebuilt before it follows. */
     static void branch(AdoptedServer host) throws IOException {
-        host.mark(
-                host.directory().data(),
-                new Lineage(host.id()).adoption() + SEPARATOR + UUID.randomUUID());
+        host.mark(host.directory().data(), new Lineage(host.id()).branch().id());
+    }
+
+    Lineage branch() {
+        return new Lineage(adoption() + SEPARATOR + UUID.randomUUID());
     }
 
     boolean hasAdoptionOf(Lineage other) {

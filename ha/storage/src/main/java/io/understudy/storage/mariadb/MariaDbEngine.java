@@ -10,6 +10,8 @@ import io.understudy.storage.mariadb.snapshot.MariaDbSnapshots;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Replica;
+import io.understudy.storage.restore.RestoreOptions;
+import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
 import java.io.IOException;
@@ -33,7 +35,18 @@ public final class MariaDbEngine implements ReplicatingEngine {
     @Override
     public Replica replica(DatabasePlace place, Context context) throws DatabaseException {
         return new MariaDbReplica(
-                place, context.children(), context.source(), context.workers(), context.nanos());
+                new MariaDbDialect(),
+                place,
+                context.children(),
+                context.source(),
+                context.workers(),
+                context.nanos());
+    }
+
+    @Override
+    public RestoredCopy restoredCopy(DatabasePlace place, RestoreOptions options)
+            throws DatabaseException, IOException {
+        return new MariaDbRestore(new MariaDbDialect(), place, options);
     }
 
     @Override

@@ -58,7 +58,11 @@ public final class MariaDbInspection {
     private final Inspection found;
     private final SiteOptions options;
 
-    private MariaDbInspection(Inspection found) throws IOException {
+    private final String client;
+
+    /** Reads the site's options; {@code client} is the name of its client program. */
+    public MariaDbInspection(Inspection found, String client) throws IOException {
+        this.client = client;
         this.found = found;
         this.options = SiteOptions.read(found.layout());
     }
@@ -66,12 +70,16 @@ public final class MariaDbInspection {
     /** Makes the checks; see {@link ServerKind}. */
     public static void run(Inspection found, DatabaseConfiguration database)
             throws IOException, InterruptedException {
-        MariaDbInspection inspection = new MariaDbInspection(found);
+        MariaDbInspection inspection = new MariaDbInspection(found, "mariadb");
         inspection.checkPrograms();
         found.reserve(MariaDbSettings.BINLOG_BUDGET);
         if (found.isSource()) {
-            inspection.checkFiles();
-            inspection.checkServer(database.port());
+            inspection.checkSource(database.port(), "SHOW ALL SLAVES STATUS");
+            found.problemWith("adopt.memory-tables", inspection.tables("engine = 'MEMORY'"));
+            found.warningWith(
+                    "heard.check-not-innodb",
+                    inspection.tables("engine NOT IN ('InnoDB', 'MEMORY')"));
+            found.warningWith("heard.check-ignore-read-only", inspection.query(IGNORE_READ_ONLY));
         }
     }
 
@@ -139,28 +147,33 @@ public final class MariaDbInspection {
         return outside;
     }
 
-    private void checkServer(int port) throws IOException, InterruptedException {
+    /**
+     * Makes the checks of the data that both engines need; {@code replicas} lists its primaries.
+     */
+    public void checkSource(int port, String replicas) throws IOException, InterruptedException {
+        checkFiles();
         String[] server = query("SELECT @@datadir, @@port").get(0).split("\t");
         if (!Files.isSameFile(Path.of(server[0]), found.layout().data())
                 || !List.of("0", Integer.toString(port)).contains(server[1])) {
             throw new PhrasedIOException("adopt.other-server", server[1], server[0]);
         }
-        if (!query("SHOW ALL SLAVES STATUS").isEmpty()) {
-            found.problem("adopt.replicated", "SHOW ALL SLAVES STATUS");
+        if (!query(replicas).isEmpty()) {
+            found.problem("adopt.replicated", replicas);
         }
-        found.problemWith("adopt.memory-tables", query(TABLES + " engine = 'MEMORY'"));
-        found.warningWith(
-                "heard.check-not-innodb", query(TABLES + " engine NOT IN ('InnoDB', 'MEMORY')"));
-        found.warningWith("heard.check-no-key", query(TABLES + WITHOUT_KEY));
-        found.warningWith("heard.check-ignore-read-only", query(IGNORE_READ_ONLY));
+        found.warningWith("heard.check-no-key", tables(WITHOUT_KEY));
+    }
+
+    /** Returns the site's tables that meet a condition. */
+    public List<String> tables(String condition) throws IOException, InterruptedException {
+        return query(TABLES + " " + condition);
     }
 
     /** Connects as this node's user through the socket, with ~/.my.cnf if there is one. */
-    private List<String> query(String sql) throws IOException, InterruptedException {
+    public List<String> query(String sql) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(
                         List.of(
-                                found.program("mariadb"),
+                                found.program(client),
                                 "--batch",
                                 "--skip-column-names",
                                 "--protocol=socket"));

@@ -25,7 +25,7 @@ final class MariaDbObservation {
 
     /** SHOW MASTER STATUS would block behind commits that wait for the standby. */
     private static final String STATUS =
-            "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl_semi_sync_master%' OR variable_name LIKE 'Binlog_snapshot%'"
+            "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl_semi_sync%' OR variable_name LIKE 'Binlog_snapshot%'"
                     + " OR variable_name = 'Threads_connected'";
 
     private static final String VARIABLES =
@@ -87,7 +87,7 @@ final class MariaDbObservation {
             }
             for (String id :
                     own.column(
-                            "SELECT id FROM information_schema.processlist WHERE user = '%s' AND command = 'Binlog Dump'"
+                            "SELECT id FROM information_schema.processlist WHERE user = '%s' AND command LIKE 'Binlog Dump%%'"
                                     .formatted(place.replicator()))) {
                 replica.kill(id);
             }
@@ -97,7 +97,8 @@ final class MariaDbObservation {
 
     synchronized DatabaseFacts ask(DatabaseRole role) {
         try {
-            Map<String, String> variables = own.rows(ANSWER, VARIABLES).get(0);
+            Map<String, String> variables = own.rows(ANSWER, own.translate(VARIABLES)).get(0);
+            variables.compute("position", (name, gtids) -> gtids.replace("\n", ""));
             version = Optional.of(variables.get("version").replaceFirst("-.*", ""));
             watchHistory(role, GtidPosition.parse(variables.get("position")));
             DatabaseFacts facts =
@@ -143,7 +144,8 @@ final class MariaDbObservation {
         Optional<StandbyMonitor.Sample> attached =
                 // If somebody has turned the waiting off, the standby must leave the ledger and
                 // join again.
-                standby.attached(status).filter(sample -> waits || !synchronous);
+                standby.attached(status, replica.logEnd(status))
+                        .filter(sample -> waits || !synchronous);
         Optional<Phrase> refusal = degraded.observe(refusal(variables, status));
         return new DatabaseFacts(
                 place.name(),

@@ -15,6 +15,7 @@ import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.SplitCopies;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.CommandGate;
+import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseEvents;
@@ -44,7 +45,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
-/** A site's own MariaDB server: one copy, on this node. */
+/** A site's own MariaDB or MySQL server: one copy, on this node. */
 public final class MariaDbReplica implements Replica {
 
     private static final System.Logger LOG = System.getLogger(MariaDbReplica.class.getName());
@@ -53,6 +54,10 @@ public final class MariaDbReplica implements Replica {
 
     /** A start sets the accounts, and the relay log that it applies may remove them again. */
     private static final int RESTARTS_FOR_ACCOUNTS = 2;
+
+    /** MySQL also keeps administrators from writing to a standby. */
+    private static final String ALLOW_OWN_WRITES =
+            "SET @unused = 0 /*!80000 , GLOBAL super_read_only = OFF */";
 
     private final DatabasePlace place;
     private final AdoptedServer host;
@@ -65,6 +70,7 @@ public final class MariaDbReplica implements Replica {
     private final ReplicationChannel replica;
     private final SemiSync semiSync;
     private final SeedTransfer seeds;
+    private final BaseBackups backups;
     private final CommandGate gate;
     private final FollowCommand following;
     private final MariaDbObservation observation;
@@ -83,6 +89,7 @@ public final class MariaDbReplica implements Replica {
      * @param workers for work that nobody waits for
      */
     public MariaDbReplica(
+            Dialect dialect,
             DatabasePlace place,
             Children children,
             SeedSource source,
@@ -91,15 +98,18 @@ public final class MariaDbReplica implements Replica {
             throws DatabaseException {
         this.place = place;
         this.workers = workers;
-        host = new AdoptedServer(place, new MariaDbEngine(), children);
+        host = new AdoptedServer(place, dialect.kind(), children);
         directory = host.directory();
         files = new DataFiles(directory);
         own = Connections.own(place);
         other = Connections.other(place, place.peerAddresses());
-        server = new MariaDbServer(place, host, children, own);
-        replica = new ReplicationChannel(place, host, server, own);
+        server = new MariaDbServer(place, host, children, own, dialect);
+        replica = dialect.channel(place, host, server, own);
         semiSync = new SemiSync(place, own, other);
         seeds = new SeedTransfer(replica, source);
+        backups =
+                new MariaDbBaseBackups(
+                        replica, new SeedTransfer(replica, source), this::requirePrimary);
         gate =
                 new CommandGate(
                         place,
@@ -235,6 +245,7 @@ public final class MariaDbReplica implements Replica {
             // After a thaw, commits may be waiting for the standby, and block what follows.
             semiSync.set(mode);
         }
+        own.execute(ALLOW_OWN_WRITES);
         accountRepair.repairNow();
         if (!schema.isIntact()) {
             schema.repair();
@@ -392,8 +403,7 @@ public final class MariaDbReplica implements Replica {
 
     @Override
     public void leaveBehind(boolean served) throws DatabaseException {
-        host.release(
-                served, this::removeOwnObjects, new MariaDbSettings(place, host)::removeSiteFile);
+        host.release(served, this::removeOwnObjects, server.settings()::removeSiteFile);
     }
 
     private void removeOwnObjects()
@@ -404,6 +414,7 @@ public final class MariaDbReplica implements Replica {
                     "SELECT concat(quote(user), '@', quote(host)) FROM mysql.user WHERE user IN ('%s', '%s')"
                             .formatted(place.superuser(), place.replicator());
             own.execute(
+                    ALLOW_OWN_WRITES,
                     "SET sql_log_bin = 0",
                     "DROP DATABASE IF EXISTS " + MariaDbSettings.SCHEMA,
                     "DROP USER " + String.join(", ", own.column(accounts)));
@@ -461,13 +472,18 @@ public final class MariaDbReplica implements Replica {
     }
 
     @Override
-    public Optional<BaseBackups> keeper() {
-        return Optional.empty();
+    public BaseBackups backups() {
+        return backups;
     }
 
     @Override
     public SplitDatabase compareSetAside(SplitCopy copy, DifferenceSink sink) throws IOException {
         throw AdoptedServer.notCompared(Path.of(copy.path()));
+    }
+
+    @Override
+    public Contents contents() {
+        return new MariaDbContents(place, Connections.own(place), standbyProgress());
     }
 
     @Override

@@ -28,7 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The server process: started read-only as a guarded child of this node. */
-final class MariaDbServer {
+public final class MariaDbServer {
 
     static final Pattern VERSION = Pattern.compile("Ver (\\d+)\\.(\\d+)\\.(\\d+)\\S*MariaDB");
 
@@ -40,26 +40,44 @@ final class MariaDbServer {
     private final AdoptedServer host;
     private final Children children;
     private final MariaDbSettings settings;
-    private final DataFiles files;
+
     private final Connections own;
     private final OwnAccounts accounts;
     private volatile Optional<Child> child = Optional.empty();
     private volatile Optional<SiteOptions> options = Optional.empty();
     private volatile String listensAt = "";
 
+    /** Prepares the files of the stopped server, and returns further options. */
+    interface Arguments {
+        List<String> prepare() throws IOException;
+    }
+
     /** Ends a wait early by throwing. */
-    interface Cancellation {
+    public interface Cancellation {
         void check() throws DatabaseException;
     }
 
-    MariaDbServer(DatabasePlace place, AdoptedServer host, Children children, Connections own) {
+    MariaDbServer(
+            DatabasePlace place,
+            AdoptedServer host,
+            Children children,
+            Connections own,
+            Dialect dialect) {
         this.place = place;
         this.host = host;
         this.children = children;
         this.own = own;
-        this.settings = new MariaDbSettings(place, host);
-        this.files = new DataFiles(host.directory());
+        this.settings = new MariaDbSettings(place, host, dialect);
+
         this.accounts = new OwnAccounts(place, settings, this, own);
+    }
+
+    Dialect dialect() {
+        return settings.dialect();
+    }
+
+    public MariaDbSettings settings() {
+        return settings;
     }
 
     OwnAccounts accounts() {
@@ -86,10 +104,9 @@ final class MariaDbServer {
     /**
      * Starts the server and returns when it accepts connections.
      *
-     * @param cutTail whether crash recovery discards the transactions that were not yet committed
-     * @return the relay logs that it found
+     * @param arguments further options for this start
      */
-    List<Path> start(ChildKind kind, boolean cutTail, Duration limit, Cancellation cancellation)
+    void start(ChildKind kind, Arguments arguments, Duration limit, Cancellation cancellation)
             throws DatabaseException, IOException, InterruptedException {
         children.endLeftover(place.instance(), key());
         host.takeOver();
@@ -98,16 +115,13 @@ final class MariaDbServer {
             throw new DatabaseException("storage.killed-server-hangs", place);
         }
         long deadline = System.nanoTime() + limit.toNanos();
-        String program = host.layout().program("mariadbd").toString();
+        String program = host.layout().program(dialect().programs().server()).toString();
         options = Optional.of(settings.write(acceptsAddressList(program)));
         listensAt = place.listenAddresses();
-        List<Path> relayLogs = files.prepareRelayLogs();
+
         List<String> command =
                 new ArrayList<>(List.of(program, "--defaults-file=" + settings.file()));
-        if (cutTail) {
-            files.saveLastBinlog();
-            command.addAll(List.of("--init-rpl-role=SLAVE", "--rpl-semi-sync-slave-enabled=ON"));
-        }
+        command.addAll(arguments.prepare());
         Child started = children.start(place.instance(), key(), launch(command), kind);
         child = Optional.of(started);
         try {
@@ -116,16 +130,16 @@ final class MariaDbServer {
             kill();
             throw e;
         }
-        return relayLogs;
     }
 
+    /** Only MariaDB before 10.11 does not. */
     private boolean acceptsAddressList(String program) throws IOException, InterruptedException {
         Matcher version =
                 VERSION.matcher(
                         run(List.of(program, "--no-defaults", "--version"), Connections.USUAL_LIMIT)
                                 .output());
-        return version.find()
-                && Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2))
+        return !version.find()
+                || Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2))
                         >= 1011;
     }
 
@@ -158,8 +172,12 @@ final class MariaDbServer {
 
     /** Returns the last error in the node's log of the server and its tools. */
     String lastError() throws IOException {
-        try (InputStream in = Files.newInputStream(place.log())) {
-            in.skipNBytes(Math.max(0, Files.size(place.log()) - LOG_TAIL_BYTES));
+        return lastError(place.log());
+    }
+
+    static String lastError(Path log) throws IOException {
+        try (InputStream in = Files.newInputStream(log)) {
+            in.skipNBytes(Math.max(0, Files.size(log) - LOG_TAIL_BYTES));
             return new String(in.readNBytes(LOG_TAIL_BYTES), UTF_8)
                     .lines()
                     .filter(
@@ -226,7 +244,7 @@ final class MariaDbServer {
         List<String> command =
                 new ArrayList<>(
                         List.of(
-                                host.layout().program("mariadb").toString(),
+                                host.layout().program(dialect().programs().client()).toString(),
                                 "--batch",
                                 "--protocol=socket"));
         options()
@@ -251,7 +269,7 @@ final class MariaDbServer {
     }
 
     /** Starts a program that streams data, as the owner of the data. */
-    Process pipe(List<String> command) throws IOException, InterruptedException {
+    public Process pipe(List<String> command) throws IOException, InterruptedException {
         return children.pipe(launch(command));
     }
 

@@ -3,11 +3,11 @@ package io.understudy.storage.mariadb;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.os.io.Digests;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.data.CopyDirectory;
-import io.understudy.storage.data.ServerKey;
 import io.understudy.storage.replica.DatabasePlace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /** Writes the option file and the start-up statements of the server. */
-record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
+public record MariaDbSettings(DatabasePlace place, AdoptedServer host, Dialect dialect) {
 
     /** Understudy's own schema. */
     static final String SCHEMA = "understudy_ha";
@@ -31,7 +31,7 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
     static final long MAX_BINLOG_BYTES = 64L << 20;
 
     /** The size of all binary logs, unless the site keeps them itself. */
-    static final long BINLOG_BUDGET = 4L << 30;
+    public static final long BINLOG_BUDGET = 4L << 30;
 
     private static final int PASSWORD_LENGTH = 32;
 
@@ -39,14 +39,14 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
         return host.directory().settings().resolve("my.cnf");
     }
 
-    Path backupFile() {
-        return host.directory().settings().resolve("backup.cnf");
-    }
-
     /** Returns a password that is short enough for CHANGE MASTER. */
     static String password(DatabasePlace place, String purpose) {
-        byte[] digest = digest("SHA-256", place.passwordFor().apply(purpose).getBytes(UTF_8));
-        return HexFormat.of().formatHex(digest).substring(0, PASSWORD_LENGTH);
+        byte[] digest =
+                Digests.of("SHA-256").digest(place.passwordFor().apply(purpose).getBytes(UTF_8));
+        // MySQL's password policy cannot be bypassed with a hash.
+        String prefix =
+                place.database().engine() == DatabaseConfiguration.Engine.MYSQL ? "Us1-" : "";
+        return (prefix + HexFormat.of().formatHex(digest)).substring(0, PASSWORD_LENGTH);
     }
 
     /**
@@ -63,18 +63,13 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
         List<String> lines = new ArrayList<>();
         lines.add("# Written by Understudy; own settings go into the included file.");
         lines.add("!include " + host.layout().configFile());
-        lines.add("[mariadbd]");
+        lines.add("[" + dialect.programs().server() + "]");
         lines.add(path("datadir", directory.data()));
         lines.add(path("init_file", init));
         lines.addAll(logLines());
-        lines.addAll(semiSyncLines());
+        lines.addAll(dialect.replicationOptions(place, host, site));
         lines.addAll(networkLines(site, addressList));
-        if (site.get("slave_parallel_threads")
-                .or(() -> site.get("slave_parallel_workers"))
-                .isEmpty()) {
-            // A single applier syncs each commit separately and falls behind.
-            lines.add("slave_parallel_threads = 8");
-        }
+
         directory.replace(file(), text(lines), "rw-r--r--");
         writeSiteFile(site);
         createRunDirectories(site);
@@ -87,44 +82,25 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
     private List<String> logLines() {
         CRC32 id = new CRC32();
         id.update(place.self().name().value().getBytes(UTF_8));
-        return List.of(
-                "read_only = ON",
-                "skip_slave_start = ON",
-                "event_scheduler = OFF",
-                "server_id = " + (id.getValue() | 1L << 31),
-                "log_bin = " + DataFiles.BINLOG,
-                "log_bin_index = " + DataFiles.BINLOG + ".index",
-                "relay_log = " + DataFiles.RELAY_LOG,
-                "relay_log_index = " + DataFiles.RELAY_LOG + ".index",
-                "master_info_file = " + DataFiles.MASTER_INFO,
-                "relay_log_info_file = " + DataFiles.RELAY_INFO,
-                "log_slave_updates = ON",
-                "binlog_format = ROW",
-                "gtid_strict_mode = ON",
-                "sync_binlog = 1",
-                "innodb_flush_log_at_trx_commit = 1",
-                "max_binlog_size = " + MAX_BINLOG_BYTES,
-                // Without a binary log, applications could create triggers and functions freely.
-                "log_bin_trust_function_creators = ON");
-    }
-
-    private static List<String> semiSyncLines() {
-        return List.of(
-                "sync_relay_log = 1",
-                "relay_log_recovery = OFF",
-                "relay_log_purge = ON",
-                "max_relay_log_size = 16M",
-                "slave_net_timeout = 3",
-                // A full dump drops this table, in which the applier records every transaction.
-                "replicate_ignore_table = mysql.gtid_slave_pos",
-                "rpl_semi_sync_master_enabled = OFF",
-                "rpl_semi_sync_master_wait_point = AFTER_SYNC",
-                "rpl_semi_sync_master_wait_no_slave = ON",
-                "rpl_semi_sync_master_timeout = " + SEMI_SYNC_TIMEOUT,
-                // Older releases truncate the binary log if this is on at the start (MDEV-33465).
-                "rpl_semi_sync_slave_enabled = OFF",
-                "init_rpl_role = MASTER",
-                "rpl_semi_sync_slave_kill_conn_timeout = 1");
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "read_only = ON",
+                                "event_scheduler = OFF",
+                                "server_id = " + (id.getValue() | 1L << 31),
+                                "log_bin = " + DataFiles.BINLOG,
+                                "log_bin_index = " + DataFiles.BINLOG + ".index",
+                                "relay_log = " + DataFiles.RELAY_LOG,
+                                "relay_log_index = " + DataFiles.RELAY_LOG + ".index",
+                                "binlog_format = ROW",
+                                "sync_binlog = 1",
+                                "innodb_flush_log_at_trx_commit = 1",
+                                "max_binlog_size = " + MAX_BINLOG_BYTES,
+                                // Without a binary log, applications could create triggers and
+                                // functions freely.
+                                "log_bin_trust_function_creators = ON"));
+        lines.addAll(dialect.logOptions());
+        return lines;
     }
 
     private List<String> networkLines(SiteOptions site, boolean addressList) throws IOException {
@@ -138,13 +114,7 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
                         + (addressList || addresses.size() == 1
                                 ? String.join(",", addresses)
                                 : "*"));
-        if (site.get("ssl_cert").isEmpty()) {
-            ServerKey key = new ServerKey(host.directory(), place.self().name());
-            key.keep();
-            lines.add(path("ssl_cert", key.file()));
-            lines.add(path("ssl_key", key.file()));
-        }
-        lines.add("ssl = ON");
+
         return lines;
     }
 
@@ -159,49 +129,46 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
         return String.join("\n", lines) + "\n";
     }
 
-    /** Returns the statements that create both accounts anew, and turn the session's log off. */
+    /**
+     * Returns the statements that create both accounts anew. They may turn the session's log off.
+     */
     List<String> accountStatements() {
         List<String> statements = new ArrayList<>();
-        statements.add("SET sql_log_bin = 0, @strict = @@strict_password_validation");
-        statements.add("SET GLOBAL strict_password_validation = OFF");
+        // A MySQL replica stops at a change to an account that it lacks, so a primary logs the
+        // repair.
+        statements.add("SET sql_log_bin = /*M! 0 */ /*!80000 (@@read_only = 0) */");
         for (String from : List.of("127.0.0.1", "::1", "localhost")) {
             String admin = "'" + place.superuser() + "'@'" + from + "'";
-            statements.add(createUser(admin, "superuser") + " PASSWORD EXPIRE NEVER");
+            statements.addAll(dialect.createAccount(admin, password(place, "superuser"), "NONE"));
             statements.add("GRANT ALL ON *.* TO " + admin + " WITH GRANT OPTION");
         }
         String replicator = "'" + place.replicator() + "'@'%'";
+        statements.addAll(dialect.createAccount(replicator, password(place, "replication"), "SSL"));
         statements.add(
-                createUser(replicator, "replication") + " REQUIRE SSL PASSWORD EXPIRE NEVER");
-        statements.add("GRANT REPLICATION SLAVE, SLAVE MONITOR ON *.* TO " + replicator);
+                "GRANT REPLICATION SLAVE, /*M! SLAVE MONITOR */ /*!80000 REPLICATION CLIENT */ ON *.* TO "
+                        + replicator);
         statements.add("GRANT SELECT ON " + SCHEMA + ".* TO " + replicator);
-        statements.add("SET GLOBAL strict_password_validation = @strict");
         return statements;
     }
 
-    private String createUser(String account, String purpose) {
-        byte[] hash = digest("SHA-1", digest("SHA-1", password(place, purpose).getBytes(UTF_8)));
-        return "CREATE OR REPLACE USER %s IDENTIFIED BY PASSWORD '*%s'"
-                .formatted(account, HexFormat.of().withUpperCase().formatHex(hash));
-    }
-
-    /** Writes the options of mariadb-backup, which must not be on its command line. */
-    void writeBackupFile(Path socket) throws IOException {
-        List<String> lines =
-                List.of(
-                        "!include " + file(),
-                        "[mariadb-backup]",
-                        "user = " + place.superuser(),
-                        "password = " + password(place, "superuser"),
-                        path("datadir", host.layout().data()),
-                        path("socket", socket));
-        host.directory().replace(backupFile(), text(lines), "rw-------");
+    /**
+     * Writes the options of a backup program with the account, which must not be on its command
+     * line.
+     */
+    public Path writeBackupFile(String... options) throws IOException {
+        List<String> lines = new ArrayList<>(List.of(options));
+        lines.add("user = " + place.superuser());
+        lines.add("password = " + password(place, "superuser"));
+        Path file = host.directory().settings().resolve("backup.cnf");
+        host.directory().replace(file, text(lines), "rw-------");
+        return file;
     }
 
     private void writeSiteFile(SiteOptions site) throws IOException {
         if (site.includeDirectory().isPresent()) {
             List<String> lines = new ArrayList<>();
             lines.add("# Written by Understudy, which starts this server. Removed at the release.");
-            lines.add("[mariadbd]");
+            lines.add("[" + dialect.programs().server() + "]");
             lines.addAll(logLines());
             Path file = site.includeDirectory().get().resolve(SiteOptions.OWN_FILE);
             new CopyDirectory(place.root(), Optional.empty())
@@ -230,15 +197,11 @@ record MariaDbSettings(DatabasePlace place, AdoptedServer host) {
         }
     }
 
-    private static String path(String option, Path value) {
+    public static String path(String option, Path value) {
         return option + " = \"" + value + "\"";
     }
 
     private static byte[] text(List<String> lines) {
         return (String.join("\n", lines) + "\n").getBytes(UTF_8);
-    }
-
-    private static byte[] digest(String algorithm, byte[] input) {
-        return Digests.of(algorithm).digest(input);
     }
 }

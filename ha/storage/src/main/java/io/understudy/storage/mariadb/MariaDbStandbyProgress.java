@@ -8,31 +8,38 @@ import java.time.Duration;
 
 /** Compares GTID positions. The lag in seconds says nothing about a transaction that has begun. */
 record MariaDbStandbyProgress(Connections own, Connections standby) implements StandbyProgress {
-
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     @Override
     public Mark written() throws DatabaseException {
-        return mark(position(own, "SELECT @@gtid_binlog_pos position", "position"));
+        return mark(position(own, "@@gtid_binlog_pos"));
     }
 
     @Override
     public Mark received() throws DatabaseException {
-        return mark(position(standby, "SHOW SLAVE STATUS", "Gtid_IO_Pos"));
+        try {
+            return mark(
+                    GtidPosition.parse(
+                            ReplicaStatus.of(standby, ANSWER)
+                                    .orElseThrow(
+                                            () -> new SQLException("replication is not configured"))
+                                    .received()));
+        } catch (SQLException e) {
+            throw new DatabaseException(Phrase.cause(e), e);
+        }
     }
 
     private Mark mark(GtidPosition target) {
-        return () ->
-                position(standby, "SELECT @@gtid_slave_pos position", "position").covers(target);
+        return () -> position(standby, "@@gtid_slave_pos").covers(target);
     }
 
-    private static GtidPosition position(Connections server, String sql, String column)
+    private static GtidPosition position(Connections server, String variable)
             throws DatabaseException {
         try {
-            return server.rows(ANSWER, sql).stream()
-                    .findFirst()
-                    .map(row -> GtidPosition.parse(row.get(column)))
-                    .orElseThrow(() -> new SQLException("replication is not configured"));
+            return GtidPosition.parse(
+                    server.rows(ANSWER, server.translate("SELECT " + variable + " position"))
+                            .get(0)
+                            .get("position"));
         } catch (SQLException e) {
             throw new DatabaseException(Phrase.cause(e), e);
         }

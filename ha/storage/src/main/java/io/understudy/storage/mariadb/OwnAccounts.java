@@ -38,13 +38,8 @@ final class OwnAccounts implements RepairTask.Target {
     /** The tables show a restored dump even before FLUSH PRIVILEGES makes it count. */
     private List<String> read() throws SQLException {
         return own.column(
-                """
-                SELECT concat_ws(' ', user, host, json_remove(priv, '$.password_last_changed', '$.version_id'))
-                FROM mysql.global_priv
-                WHERE user = '%1$s' AND host IN ('127.0.0.1', '::1', 'localhost') OR user = '%2$s' AND host = '%%'
-                UNION ALL SELECT select_priv FROM mysql.db WHERE user = '%2$s' AND host = '%%' AND db = '%3$s'
-                ORDER BY 1
-                """
+                server.dialect()
+                        .accountsQuery()
                         .formatted(place.superuser(), place.replicator(), MariaDbSettings.SCHEMA));
     }
 
@@ -64,7 +59,10 @@ final class OwnAccounts implements RepairTask.Target {
     @Override
     public void repair() throws IOException, SQLException, InterruptedException {
         List<String> statements = new ArrayList<>(settings.accountStatements());
-        statements.add("SET sql_log_bin = 1");
+        statements.add(
+                0,
+                "SET @frozen = /*!80000 @@super_read_only + */ 0 /*!80000 , GLOBAL super_read_only = OFF */");
+        statements.add("SET sql_log_bin = 1 /*!80000 , GLOBAL super_read_only = @frozen */");
         try {
             own.execute(statements.toArray(String[]::new));
         } catch (SQLException e) {

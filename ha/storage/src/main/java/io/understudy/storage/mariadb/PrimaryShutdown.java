@@ -55,7 +55,9 @@ record PrimaryShutdown(ReplicationChannel replica, SemiSync semiSync) {
         try {
             endWrites();
             GtidPosition written =
-                    GtidPosition.parse(replica.own().value("SELECT @@gtid_binlog_pos"));
+                    GtidPosition.parse(
+                            replica.own()
+                                    .value(replica.own().translate("SELECT @@gtid_binlog_pos")));
             semiSync.awaitReceived(written, CommandGate.left(deadline).dividedBy(2));
         } catch (SQLException e) {
             LOG.log(
@@ -68,7 +70,7 @@ record PrimaryShutdown(ReplicationChannel replica, SemiSync semiSync) {
             return new StopResult(false, false, false, "");
         }
         // A shutdown commits what still waits, so only the final position counts.
-        Optional<String> end = new DataFiles(replica.host().directory()).finalPosition();
+        Optional<String> end = replica.finalPosition();
         boolean complete =
                 end.isPresent()
                         && semiSync.awaitReceived(

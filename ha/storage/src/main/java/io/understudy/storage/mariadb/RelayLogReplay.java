@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -27,7 +28,7 @@ final class RelayLogReplay {
 
     private final Connections own;
     private final GtidPosition applied;
-    private final Map<Long, Long> target = new HashMap<>();
+    private final Map<String, NavigableMap<Long, Long>> target = new HashMap<>();
     private Optional<String> start = Optional.empty();
     private Optional<Transaction> open = Optional.empty();
 
@@ -109,7 +110,7 @@ final class RelayLogReplay {
             open = Optional.empty();
             if (!applied.covers(complete.gtid())) {
                 start = start.or(() -> Optional.of(complete.place()));
-                target.putAll(complete.gtid().sequences());
+                target.putAll(complete.gtid().ranges());
             }
         }
     }

@@ -2,18 +2,33 @@ package io.understudy.storage.mariadb;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** A row of SHOW SLAVE STATUS. */
-record ReplicaStatus(Map<String, String> row) {
+/** A row of SHOW REPLICA STATUS, by MariaDB's column names. */
+public record ReplicaStatus(Map<String, String> row) {
 
     /** ER_MASTER_FATAL_ERROR_READING_BINLOG: the primary cannot continue from this position. */
-    private static final String REFUSED = "1236";
+    private static final Set<String> REFUSED = Set.of("1236", "13114");
 
     /** Returns a server's status; empty if it has no primary. */
-    static Optional<ReplicaStatus> of(Connections server, Duration limit) throws SQLException {
-        return server.rows(limit, "SHOW SLAVE STATUS").stream().findFirst().map(ReplicaStatus::new);
+    public static Optional<ReplicaStatus> of(Connections server, Duration limit)
+            throws SQLException {
+        return server.rows(limit, "SHOW REPLICA STATUS").stream()
+                .findFirst()
+                .map(ReplicaStatus::renamed);
+    }
+
+    private static ReplicaStatus renamed(Map<String, String> row) {
+        Map<String, String> renamed = new HashMap<>();
+        row.forEach(
+                (name, value) ->
+                        renamed.put(
+                                name.replace("Source", "Master").replace("Replica_", "Slave_"),
+                                value));
+        return new ReplicaStatus(renamed);
     }
 
     String primaryHost() {
@@ -30,12 +45,14 @@ record ReplicaStatus(Map<String, String> row) {
     }
 
     boolean isRefused() {
-        return row.get("Last_IO_Errno").equals(REFUSED);
+        return REFUSED.contains(row.get("Last_IO_Errno"));
     }
 
     /** Returns whether the primary has purged the binary logs that the replica needs. */
     boolean isBehindTheLogs() {
-        return isRefused() && error().contains("Could not find GTID state");
+        return isRefused()
+                && (error().contains("Could not find GTID state")
+                        || error().contains("purged required binary logs"));
     }
 
     boolean hasFailedToApply() {
@@ -47,8 +64,10 @@ record ReplicaStatus(Map<String, String> row) {
     }
 
     /** Returns the last complete transactions in the relay log. */
-    String received() {
-        return row.get("Gtid_IO_Pos");
+    public String received() {
+        return row.containsKey("Gtid_IO_Pos")
+                ? row.get("Gtid_IO_Pos")
+                : row.get("Retrieved_Gtid_Set") + "," + row.get("Executed_Gtid_Set");
     }
 
     /** Returns the primary's binary log that is being received. */

@@ -1,7 +1,9 @@
 package io.understudy.storage.mariadb;
 
 import io.understudy.host.process.ChildKind;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.adoption.AdoptedServer;
+import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
@@ -9,43 +11,91 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Starts the server, and controls its replication threads without losing what they acknowledged.
  */
-record ReplicationChannel(
-        DatabasePlace place, AdoptedServer host, MariaDbServer server, Connections own) {
+public abstract class ReplicationChannel {
 
     private static final long POLL_MILLIS = 5;
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(70);
+    protected static final Duration STOP_LIMIT = Duration.ofSeconds(70);
+
+    protected final DatabasePlace place;
+    protected final AdoptedServer host;
+    protected final MariaDbServer server;
+    protected final Connections own;
+    protected final DataFiles files;
 
     /** The server cannot apply the primary's transactions, and needs a rebuild. */
-    static final class ApplyException extends DatabaseException {
+    public static final class ApplyException extends DatabaseException {
         private static final long serialVersionUID = 1;
 
-        ApplyException(Phrase message) {
+        public ApplyException(Phrase message) {
             super(message);
         }
     }
 
+    /** The end of the primary's binary log. */
+    public record LogEnd(String file, long offset) {}
+
+    protected ReplicationChannel(
+            DatabasePlace place, AdoptedServer host, MariaDbServer server, Connections own) {
+        this.place = place;
+        this.host = host;
+        this.server = server;
+        this.own = own;
+        this.files = new DataFiles(host.directory());
+    }
+
+    DatabasePlace place() {
+        return place;
+    }
+
+    AdoptedServer host() {
+        return host;
+    }
+
+    MariaDbServer server() {
+        return server;
+    }
+
+    Connections own() {
+        return own;
+    }
+
     /**
      * Starts the server. On return it is read-only, has no primary and has applied its relay log.
+     *
+     * @param cutTail whether transactions that were not yet committed may be discarded
      */
-    void start(
+    final void start(
             ChildKind kind,
             boolean cutTail,
             Duration limit,
             MariaDbServer.Cancellation cancellation)
             throws DatabaseException, IOException, SQLException, InterruptedException {
-        List<Path> relayLogs = server.start(kind, cutTail, limit, cancellation);
+        List<Path> relayLogs = new ArrayList<>();
+        server.start(
+                kind,
+                () -> {
+                    List<String> arguments = prepareStart(cutTail);
+                    relayLogs.addAll(files.logs(DataFiles.RELAY_LOG));
+                    return arguments;
+                },
+                limit,
+                cancellation);
         boolean done = false;
         try {
-            initialise();
+            Optional<String> position = files.firstStart();
+            if (position.isPresent()) {
+                initialise(position.get());
+                files.firstStartDone();
+            }
             if (!relayLogs.isEmpty()) {
                 replay(relayLogs, limit, cancellation);
             }
@@ -58,85 +108,68 @@ record ReplicationChannel(
         }
     }
 
-    private void replay(List<Path> logs, Duration limit, MariaDbServer.Cancellation cancellation)
-            throws DatabaseException, IOException, SQLException, InterruptedException {
-        String mode = own.value("SELECT @@slave_parallel_mode");
-        if (hasDiverged()) {
-            // Its own transactions have taken the sequence numbers of acknowledged ones.
-            own.execute("SET GLOBAL gtid_strict_mode = OFF");
-        }
-        Optional<GtidPosition> target = RelayLogReplay.begin(own, logs);
-        if (target.isPresent()) {
-            awaitApplied(target.get(), limit, cancellation);
-        }
-        forgetPrimary();
-        own.execute(
-                "SET GLOBAL slave_parallel_mode = " + Connections.literal(mode),
-                "SET GLOBAL gtid_strict_mode = ON");
-    }
+    /** Prepares the files of the stopped server, and returns further options for its start. */
+    protected abstract List<String> prepareStart(boolean cutTail) throws IOException;
 
-    /**
-     * Returns whether a replica, with its threads stopped, has ever logged a transaction itself.
-     * That is recorded on disk, because its position stops showing it once it applies another one.
-     */
-    private boolean hasDiverged() throws IOException, SQLException {
-        DataFiles files = new DataFiles(host.directory());
-        if (files.primaryEpoch().isEmpty() && hasOwnTransaction(Connections.USUAL_LIMIT)) {
-            files.markDiverged();
-        }
-        return files.hasDiverged();
-    }
+    /** Sets the GTIDs of a copy at its first start. Repeatable. */
+    protected abstract void initialise(String position) throws IOException, SQLException;
 
-    private void initialise() throws IOException, SQLException {
-        DataFiles files = new DataFiles(host.directory());
-        Optional<String> position = files.firstStart();
-        if (position.isEmpty()) {
-            return;
-        }
-        String gtids = Connections.literal(position.get());
-        own.execute(STOP_LIMIT, "RESET MASTER", "SET GLOBAL gtid_slave_pos = " + gtids);
-        if (position.get().isEmpty()) {
-            new OwnSchema(place, host, own).repair();
-        } else {
-            own.execute(STOP_LIMIT, "SET GLOBAL gtid_binlog_state = " + gtids);
-        }
-        files.firstStartDone();
-    }
+    /** Applies the relay logs that the start has found, and forgets the primary. */
+    protected abstract void replay(
+            List<Path> logs, Duration limit, MariaDbServer.Cancellation cancellation)
+            throws DatabaseException, IOException, SQLException, InterruptedException;
 
     /**
      * Ends receiving, and returns when everything that was acknowledged is applied. The threads are
      * stopped on return.
      */
-    void drain(ChildKind kind, Duration limit, MariaDbServer.Cancellation cancellation)
-            throws DatabaseException, IOException, SQLException, InterruptedException {
-        // STOP SLAVE would first try to reach a primary that may be dead. KILL closes the socket
-        // at once, so nothing is acknowledged after it.
-        for (String id :
-                own.column(
-                        "SELECT id FROM information_schema.processlist WHERE command = 'Slave_IO'")) {
-            kill(id);
+    protected abstract void drain(
+            ChildKind kind, Duration limit, MariaDbServer.Cancellation cancellation)
+            throws DatabaseException, IOException, SQLException, InterruptedException;
+
+    /** Deletes the relay logs; only after {@link #drain}. */
+    protected abstract void forgetPrimary() throws SQLException;
+
+    /**
+     * Begins to replicate from the server's present position; only after {@link #drain}.
+     *
+     * @throws ApplyException if the replica has a transaction that the primary lacks
+     */
+    protected abstract void connect(String primary)
+            throws ApplyException, IOException, SQLException;
+
+    /** Returns whether somebody has written to this replica directly, as root can. */
+    protected abstract boolean hasOwnTransaction(Duration limit) throws SQLException;
+
+    /** Returns where a server ended that has just been shut down cleanly. */
+    protected abstract Optional<String> finalPosition() throws IOException;
+
+    /** Returns the end of the log without waiting for commits, given the status variables. */
+    protected abstract LogEnd logEnd(Map<String, String> status) throws SQLException;
+
+    protected abstract ChangeLog changeLog();
+
+    /**
+     * Starts the program that writes a copy of the running server to its output.
+     *
+     * @param bytes the size of the data
+     * @param cleanup takes what has to be undone afterwards
+     */
+    protected abstract Process backUp(long bytes, ResourceStack cleanup)
+            throws IOException, SQLException, InterruptedException;
+
+    /** Runs statements that contain the replicator's password, which an error may quote. */
+    protected final void executeSecretly(String... statements) throws SQLException {
+        try {
+            own.execute(statements);
+        } catch (SQLException e) {
+            throw new SQLException(
+                    e.getMessage().replace(password(), "***"), e.getSQLState(), e.getErrorCode());
         }
-        Optional<ReplicaStatus> status = ReplicaStatus.of(own, Connections.USUAL_LIMIT);
-        if (status.isEmpty()) {
-            return;
-        }
-        GtidPosition received = GtidPosition.parse(status.get().received());
-        if (status.get().isApplying()) {
-            try {
-                awaitApplied(received, limit, cancellation);
-            } catch (ApplyException e) {
-                // A replay gets past a transaction that the replica has logged itself.
-                if (!hasOwnTransaction(Connections.USUAL_LIMIT)) {
-                    throw e;
-                }
-            }
-            own.execute(STOP_LIMIT, "STOP SLAVE SQL_THREAD");
-        }
-        if (!applied().covers(received)) {
-            // Starting the applier now would discard the relay log.
-            server.shutDown(limit);
-            start(kind, false, limit, cancellation);
-        }
+    }
+
+    protected final String password() {
+        return MariaDbSettings.password(place, "replication");
     }
 
     /** Ends a connection or thread, which may have ended by itself meanwhile. */
@@ -151,12 +184,12 @@ record ReplicationChannel(
         }
     }
 
-    private GtidPosition applied() throws SQLException {
-        return GtidPosition.parse(own.value("SELECT @@gtid_slave_pos"));
+    protected final GtidPosition applied() throws SQLException {
+        return GtidPosition.parse(own.value(own.translate("SELECT @@gtid_slave_pos")));
     }
 
     /** The limit counts from the last progress, or sign of work on a long transaction. */
-    private void awaitApplied(
+    protected final void awaitApplied(
             GtidPosition target, Duration limit, MariaDbServer.Cancellation cancellation)
             throws DatabaseException, SQLException, InterruptedException {
         GtidPosition last = applied();
@@ -182,68 +215,5 @@ record ReplicationChannel(
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
-    }
-
-    /** Deletes the relay logs; only after {@link #drain}. */
-    void forgetPrimary() throws SQLException {
-        own.execute(
-                STOP_LIMIT,
-                "STOP SLAVE",
-                "RESET SLAVE ALL",
-                "SET GLOBAL rpl_semi_sync_slave_enabled = OFF");
-    }
-
-    /**
-     * Begins to replicate from the server's present position; only after {@link #drain}.
-     *
-     * @throws ApplyException if the replica has logged a transaction itself
-     */
-    void connect(String primary) throws ApplyException, IOException, SQLException {
-        forgetPrimary();
-        if (hasDiverged()) {
-            throw new ApplyException(Phrase.of("heard.mariadb-own-write", place));
-        }
-        DataFiles files = new DataFiles(host.directory());
-        if (files.primaryEpoch().isPresent()) {
-            own.execute("SET GLOBAL gtid_slave_pos = @@gtid_current_pos");
-        }
-        files.becomesReplica();
-        try {
-            own.execute(
-                    "SET GLOBAL rpl_semi_sync_slave_enabled = ON",
-                    """
-                    CHANGE MASTER TO master_host = %s, master_port = %d, master_user = '%s',
-                      master_password = '%s', master_ssl = 1, master_ssl_verify_server_cert = 0,
-                      master_use_gtid = slave_pos, master_connect_retry = 1, master_heartbeat_period = 1
-                    """
-                            .formatted(
-                                    Connections.literal(primary),
-                                    place.port(),
-                                    place.replicator(),
-                                    password()),
-                    "START SLAVE");
-        } catch (SQLException e) {
-            // A message may quote the statement.
-            throw new SQLException(
-                    e.getMessage().replace(password(), "***"), e.getSQLState(), e.getErrorCode());
-        }
-    }
-
-    private String password() {
-        return MariaDbSettings.password(place, "replication");
-    }
-
-    /** Returns whether somebody has written to this replica directly, as root can. */
-    boolean hasOwnTransaction(Duration limit) throws SQLException {
-        // A replicated transaction is in the binary log a moment before it counts as applied.
-        Map<String, String> row =
-                own.rows(
-                                limit,
-                                "SELECT @@server_id id, @@gtid_binlog_pos logged, @@gtid_slave_pos applied")
-                        .get(0);
-        String ownId = "\\d+-" + row.get("id") + "-\\d+";
-        GtidPosition applied = GtidPosition.parse(row.get("applied"));
-        return Stream.of(row.get("logged").split(","))
-                .anyMatch(gtid -> gtid.matches(ownId) && !applied.covers(GtidPosition.parse(gtid)));
     }
 }

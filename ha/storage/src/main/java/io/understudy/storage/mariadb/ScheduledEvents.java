@@ -39,7 +39,7 @@ record ScheduledEvents(Connections own) {
         List<Map<String, String>> events =
                 own.rows(
                         Connections.USUAL_LIMIT,
-                        "SELECT event_schema s, event_name n, definer d FROM information_schema.events WHERE status = 'SLAVESIDE_DISABLED'");
+                        "SELECT event_schema s, event_name n, definer d FROM information_schema.events WHERE status LIKE '%SIDE_DISABLED'");
         List<String> disabled =
                 events.isEmpty() ? List.of() : own.column("SELECT name FROM " + TABLE);
         for (Map<String, String> event : events) {

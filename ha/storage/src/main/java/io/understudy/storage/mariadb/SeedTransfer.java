@@ -2,6 +2,7 @@ package io.understudy.storage.mariadb;
 
 import io.understudy.core.lease.Epoch;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.data.CopyDirectory;
@@ -13,7 +14,6 @@ import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,30 +29,24 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Copies a running primary with mariadb-backup. The stream has a header, the site's configuration
- * and the backup in chunks. Its end is written only if the backup has succeeded.
+ * Copies a running primary with the engine's backup program. The stream has a header, the site's
+ * configuration and the backup in chunks. Its end is written only if the backup has succeeded.
  */
 final class SeedTransfer {
 
     private static final System.Logger LOG = System.getLogger(SeedTransfer.class.getName());
-    private static final String FORMAT = "understudy-mariadb-copy-1";
-    private static final int CHUNK = 128 * 1024;
+
+    static final int CHUNK = 128 * 1024;
 
     /** A chunk without data, sent while the backup waits for a lock. */
-    private static final int KEEPALIVE = -1;
-
-    private static final Duration MAX_SILENCE = Duration.ofMinutes(10);
-    private static final Duration PREPARE_LIMIT = Duration.ofHours(2);
-
-    /** The packages' upgrade scripts look for these, and mariadb-backup leaves them out. */
-    private static final String VERSION_FILES =
-            "debian-[\\d.]+\\.flag|(mysql|mariadb)_upgrade_info";
+    static final int KEEPALIVE = -1;
 
     private final DatabasePlace place;
     private final AdoptedServer host;
     private final CopyDirectory directory;
     private final MariaDbServer server;
-    private final Connections own;
+    private final ReplicationChannel replica;
+    private final Dialect.SeedFormat format;
     private final SeedSource source;
     private final AtomicReference<Process> sending = new AtomicReference<>();
     private volatile Optional<InputStream> receiving = Optional.empty();
@@ -64,37 +57,34 @@ final class SeedTransfer {
         this.host = replica.host();
         this.directory = host.directory();
         this.server = replica.server();
-        this.own = replica.own();
+        this.replica = replica;
+        this.format = server.dialect().seedFormat();
         this.source = source;
     }
 
     /** Writes a copy of this primary. A newer request ends an older one. */
     void send(OutputStream stream) throws IOException, SQLException, InterruptedException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream, CHUNK));
-        out.writeUTF(FORMAT);
+        out.writeUTF(format.mark());
         out.writeUTF(host.id());
-        out.writeLong(size());
+        long size = size();
+        out.writeLong(size);
         new ConfigurationFiles(host.layout()).send(SiteOptions.read(host.layout()).files(), out);
         sendVersionFiles(out);
         out.flush();
 
-        MariaDbSettings settings = new MariaDbSettings(place, host);
-        settings.writeBackupFile(directory.data().resolve(own.value("SELECT @@socket")));
-        Path scratch = directory.settings().resolve("backup");
-        directory.own(Files.createDirectories(scratch));
-        Process backup =
-                server.pipe(
-                        List.of(
-                                program("mariadb-backup"),
-                                "--defaults-file=" + settings.backupFile(),
-                                "--backup",
-                                "--stream=mbstream",
-                                "--target-dir=" + scratch));
+        try (ResourceStack cleanup = new ResourceStack()) {
+            send(replica.backUp(size, cleanup), out);
+        }
+    }
+
+    private void send(Process backup, DataOutputStream out)
+            throws IOException, InterruptedException {
         Optional.ofNullable(sending.getAndSet(backup)).ifPresent(Process::destroyForcibly);
         try {
             pump(backup, out);
             if (backup.waitFor() != 0) {
-                throw new PhrasedIOException("storage.mariadb-backup-failed", server.lastError());
+                throw new PhrasedIOException("storage.backup-program-failed", server.lastError());
             }
             out.writeInt(0);
             out.flush();
@@ -114,7 +104,7 @@ final class SeedTransfer {
     private void sendVersionFiles(DataOutputStream out) throws IOException {
         for (Path file :
                 DurableFile.list(directory.data()).stream()
-                        .filter(one -> one.getFileName().toString().matches(VERSION_FILES))
+                        .filter(one -> one.getFileName().toString().matches(format.extraFiles()))
                         .toList()) {
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 out.writeUTF(file.getFileName().toString());
@@ -124,7 +114,7 @@ final class SeedTransfer {
         out.writeUTF("");
     }
 
-    private static void pump(Process backup, DataOutputStream out) throws IOException {
+    private void pump(Process backup, DataOutputStream out) throws IOException {
         InputStream in = backup.getInputStream();
         byte[] buffer = new byte[CHUNK];
         long lastData = System.nanoTime();
@@ -139,9 +129,9 @@ final class SeedTransfer {
                 out.writeInt(read);
                 out.write(buffer, 0, read);
                 lastData = System.nanoTime();
-            } else if (now - lastData > MAX_SILENCE.toNanos()) {
+            } else if (now - lastData > format.silence().toNanos()) {
                 throw new PhrasedIOException(
-                        "storage.mariadb-backup-stalled", MAX_SILENCE.toMinutes());
+                        "storage.backup-program-stalled", format.silence().toMinutes());
             } else if (now - lastSent > TimeUnit.SECONDS.toNanos(1)) {
                 out.writeInt(KEEPALIVE);
                 out.flush();
@@ -158,41 +148,28 @@ final class SeedTransfer {
         directory.prune();
         Path incoming = directory.freshIncoming();
         cancelled = false;
-        String id;
-        List<ConfigurationFiles.Sent> configuration;
+        SeedUnpacker unpacker =
+                new SeedUnpacker(
+                        host, server.dialect(), server::pipe, place.log(), () -> cancelled);
+        SeedUnpacker.Seed seed;
         try (InputStream stream = source.open(epoch)) {
             receiving = Optional.of(stream);
-            DataInputStream in = new DataInputStream(stream);
-            if (!in.readUTF().equals(FORMAT)) {
-                throw new PhrasedIOException("storage.not-mariadb");
-            }
-            id = in.readUTF();
-            long total = in.readLong();
-            requireSpace(incoming, total);
-            configuration = ConfigurationFiles.receive(in);
-            for (String name = in.readUTF(); name.matches(VERSION_FILES); name = in.readUTF()) {
-                directory.own(Files.writeString(incoming.resolve(name), in.readUTF()));
-            }
-            unpack(in, incoming, total, progress);
-            await(
-                    server.pipe(
-                            List.of(
-                                    program("mariadb-backup"),
-                                    "--prepare",
-                                    "--target-dir=" + incoming)));
+            seed =
+                    unpacker.unpack(
+                            stream, incoming, total -> requireSpace(incoming, total), progress);
         } catch (IOException e) {
             DurableFile.removeTree(incoming);
             throw new DatabaseException("storage.not-copied-from-primary", place, e);
         } finally {
             receiving = Optional.empty();
         }
-        new DataFiles(directory).write(incoming, DataFiles.FIRST_START, position(incoming));
-        host.mark(incoming, id);
+        new DataFiles(directory).write(incoming, DataFiles.FIRST_START, seed.position());
+        host.mark(incoming, seed.lineage());
         directory.markUntried(incoming);
-        await(server.pipe(List.of("sync", "-f", incoming.toString())));
+        unpacker.await(server.pipe(List.of("sync", "-f", incoming.toString())));
         if (!directory.exists()) {
             new ConfigurationFiles(host.layout())
-                    .install(configuration, directory.configurationBackup());
+                    .install(seed.configuration(), directory.configurationBackup());
         }
         progress.at(100, Optional.empty());
     }
@@ -208,65 +185,6 @@ final class SeedTransfer {
                     incoming.getParent(),
                     usable / 1_000_000);
         }
-    }
-
-    private void unpack(DataInputStream in, Path incoming, long total, Progress progress)
-            throws IOException, InterruptedException {
-        Process mbstream =
-                server.pipe(List.of(program("mbstream"), "-x", "-C", incoming.toString()));
-        try {
-            try (OutputStream out = mbstream.getOutputStream()) {
-                byte[] buffer = new byte[CHUNK];
-                long done = 0;
-                for (int length = in.readInt(); length != 0; length = in.readInt()) {
-                    if (length > CHUNK || length < KEEPALIVE) {
-                        throw new PhrasedIOException("storage.stream-damaged");
-                    }
-                    int bytes = Math.max(0, length);
-                    in.readFully(buffer, 0, bytes);
-                    out.write(buffer, 0, bytes);
-                    done += bytes;
-                    progress.at(
-                            (int) Math.min(99, done * 100 / Math.max(1, total)), Optional.empty());
-                }
-            }
-            await(mbstream);
-        } finally {
-            mbstream.destroyForcibly().waitFor(5, TimeUnit.SECONDS);
-        }
-    }
-
-    private void await(Process process) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + PREPARE_LIMIT.toNanos();
-        try {
-            while (!process.waitFor(50, TimeUnit.MILLISECONDS)) {
-                if (cancelled || System.nanoTime() - deadline > 0) {
-                    throw new IOException(cancelled ? "cancelled by a later command" : "timeout");
-                }
-            }
-            if (process.exitValue() != 0) {
-                throw new IOException(server.lastError());
-            }
-        } finally {
-            process.destroyForcibly();
-        }
-    }
-
-    /** The file has the binary log's name, an offset and the GTIDs, separated by tabs. */
-    private static String position(Path copy) throws IOException {
-        for (String name : List.of("mariadb_backup_binlog_info", "xtrabackup_binlog_info")) {
-            if (Files.exists(copy.resolve(name))) {
-                String[] fields = Files.readString(copy.resolve(name)).strip().split("\t");
-                if (fields.length == 3) {
-                    return fields[2];
-                }
-            }
-        }
-        throw new PhrasedIOException("storage.no-gtid");
-    }
-
-    private String program(String name) {
-        return host.layout().program(name).toString();
     }
 
     /** Ends the receiving of a copy. */

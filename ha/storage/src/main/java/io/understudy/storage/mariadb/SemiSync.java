@@ -23,15 +23,14 @@ record SemiSync(DatabasePlace place, Connections own, Connections standby) {
     /** Turning it off releases the commits that wait. */
     void set(ReplicationMode mode) throws SQLException {
         if (mode == ReplicationMode.ASYNCHRONOUS) {
-            own.execute("SET GLOBAL rpl_semi_sync_master_enabled = OFF");
+            own.execute(own.translate("SET GLOBAL rpl_semi_sync_master_enabled = OFF"));
             return;
         }
         own.execute(
-                "SET GLOBAL rpl_semi_sync_master_wait_no_slave = ON,"
-                        + " rpl_semi_sync_master_wait_point = AFTER_SYNC,"
-                        + " rpl_semi_sync_master_timeout = "
-                        + MariaDbSettings.SEMI_SYNC_TIMEOUT,
-                "SET GLOBAL rpl_semi_sync_master_enabled = ON");
+                own.translate(
+                        "SET GLOBAL rpl_semi_sync_master_wait_no_slave = ON, rpl_semi_sync_master_wait_point = AFTER_SYNC, rpl_semi_sync_master_timeout = "
+                                + MariaDbSettings.SEMI_SYNC_TIMEOUT),
+                own.translate("SET GLOBAL rpl_semi_sync_master_enabled = ON"));
     }
 
     /**
@@ -42,7 +41,7 @@ record SemiSync(DatabasePlace place, Connections own, Connections standby) {
         if (status().get("Rpl_semi_sync_master_clients").equals("0")) {
             throw refusal(Phrase.of("storage.standby-not-connected"), null);
         }
-        boolean before = own.value("SELECT " + IS_STRICT).equals("1");
+        boolean before = own.value(own.translate("SELECT " + IS_STRICT)).equals("1");
         boolean done = false;
         try {
             set(ReplicationMode.SYNCHRONOUS);
@@ -69,8 +68,7 @@ record SemiSync(DatabasePlace place, Connections own, Connections standby) {
     }
 
     private Map<String, String> status() throws SQLException {
-        return own.variables(
-                Connections.USUAL_LIMIT, "SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'");
+        return own.variables(Connections.USUAL_LIMIT, "SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync%'");
     }
 
     private DatabaseException refusal(Phrase why, SQLException cause) {

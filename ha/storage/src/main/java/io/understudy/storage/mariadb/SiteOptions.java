@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param values by name with underscores; the last one of a name counts
  * @param includeDirectory the last included directory, whose files are read at every start
  */
-record SiteOptions(Map<String, String> values, List<Path> files, Optional<Path> includeDirectory) {
+public record SiteOptions(
+        Map<String, String> values, List<Path> files, Optional<Path> includeDirectory) {
 
     /** Understudy's own file in {@link #includeDirectory}. */
     static final String OWN_FILE = "zz-understudy.cnf";

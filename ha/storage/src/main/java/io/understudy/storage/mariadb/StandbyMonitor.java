@@ -48,14 +48,13 @@ final class StandbyMonitor {
     }
 
     /** Returns the standby's state if it is attached, given the primary's status variables. */
-    synchronized Optional<Sample> attached(Map<String, String> primary) {
+    synchronized Optional<Sample> attached(
+            Map<String, String> primary, ReplicationChannel.LogEnd end) {
         if (primary.get("Rpl_semi_sync_master_clients").equals("0")) {
             reset();
             return Optional.empty();
         }
-        ask(
-                primary.get("Binlog_snapshot_file"),
-                Long.parseLong(primary.get("Binlog_snapshot_position")));
+        ask(end.file(), end.offset());
         long now = nanos.getAsLong();
         Optional<Sample> last = sample;
         String seen =

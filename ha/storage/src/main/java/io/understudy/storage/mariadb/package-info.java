@@ -1,2 +1,5 @@
-/** A site's own MariaDB, replicated semi-synchronously with GTIDs. */
+/**
+ * MariaDB, and what MySQL shares with it. {@link io.understudy.storage.mariadb.Dialect} has the
+ * rest.
+ */
 package io.understudy.storage.mariadb;

@@ -53,6 +53,8 @@ record AdoptedSettings(DatabasePlace place, OperatorSettings operators, int majo
             lines.addAll(PostgresSettings.RECEIVER);
         }
         lines.add("recovery_min_apply_delay = 0");
+        // For pg_rewind.
+        lines.add("wal_log_hints = on");
         if (major < 15) {
             // Debian names a directory that only pg_ctlcluster creates.
             lines.add("stats_temp_directory = 'pg_stat_tmp'");

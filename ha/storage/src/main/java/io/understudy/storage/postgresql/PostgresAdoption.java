@@ -46,7 +46,8 @@ record PostgresAdoption(DatabasePlace place, AdoptedServer host, SiteConfigurati
     }
 
     private String dropRoles() {
-        return "DROP ROLE IF EXISTS " + place.superuser() + ", " + place.replicator();
+        return "DO $$BEGIN DROP OWNED BY %2$s; EXCEPTION WHEN undefined_object THEN NULL; END$$; DROP ROLE IF EXISTS %1$s, %2$s"
+                .formatted(place.superuser(), place.replicator());
     }
 
     /** Runs statements in the stopped server, with the site's settings. */
@@ -85,7 +86,9 @@ record PostgresAdoption(DatabasePlace place, AdoptedServer host, SiteConfigurati
 
                     // A forgotten slot would fill the disk with WAL.
                     for (Path slot : DurableFile.list(data().resolve("pg_replslot"))) {
-                        if (slot.getFileName().toString().startsWith("understudy_")) {
+                        if (slot.getFileName()
+                                .toString()
+                                .matches("understudy_.*|" + WriteAheadLog.SLOT)) {
                             DurableFile.removeTree(slot);
                         }
                     }

@@ -3,7 +3,8 @@ package io.understudy.storage.postgresql;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.Retention;
-import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.BundledBackups;
+import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
@@ -32,8 +33,9 @@ record PostgresBaseBackups(
         PostgresBinaries binaries,
         PostgresServer server,
         Sessions own,
+        Optional<PostgresAdoption> adoption,
         BooleanSupplier primary)
-        implements BaseBackups {
+        implements BundledBackups {
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
 
@@ -56,6 +58,9 @@ record PostgresBaseBackups(
             throw new DatabaseException("storage.not-primary-to-copy", place);
         }
         try (Connection connection = own.open(CONNECT)) {
+            if (adoption.isPresent()) {
+                adoption.get().configuration().send(out);
+            }
             writer(out).writeAlone(connection);
         } catch (IOException | SQLException e) {
             throw new DatabaseException("storage.not-copied", place, e);
@@ -69,6 +74,11 @@ record PostgresBaseBackups(
         } catch (SQLException e) {
             throw new DatabaseException("storage.no-answer", place, e);
         }
+    }
+
+    @Override
+    public Optional<ChangeLog> changeLog() {
+        return Optional.of(new WriteAheadLog(place, live.data(), own));
     }
 
     private SeedWriter writer(OutputStream out) {

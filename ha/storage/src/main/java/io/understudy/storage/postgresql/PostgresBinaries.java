@@ -3,14 +3,18 @@ package io.understudy.storage.postgresql;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Command;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +77,7 @@ public record PostgresBinaries(Path directory) {
     }
 
     /** As {@link #unpacked(Path)}, for a command whose own class path lacks the archive. */
-    public static synchronized PostgresBinaries unpacked(Path cache, ClassLoader jars)
+    private static synchronized PostgresBinaries unpacked(Path cache, ClassLoader jars)
             throws DatabaseException {
         try {
             Path directory = cache.resolve("postgresql-" + knownChecksum(jars).substring(0, 16));
@@ -83,6 +87,26 @@ public record PostgresBinaries(Path directory) {
             return new PostgresBinaries(directory);
         } catch (IOException e) {
             throw new DatabaseException("storage.cannot-unpack", cache, e);
+        }
+    }
+
+    /** As {@link #of(Optional, Path)}, for a restore. */
+    static PostgresBinaries of(RestoreOptions options) throws DatabaseException, IOException {
+        if (options.postgresql().isPresent() || options.jars().isEmpty()) {
+            return of(options.postgresql(), options.cache());
+        }
+        List<URL> jars = new ArrayList<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(options.jars().get(), "*postgres*.jar")) {
+            for (Path jar : files) {
+                jars.add(jar.toUri().toURL());
+            }
+        }
+        Files.setPosixFilePermissions(
+                Files.createDirectories(options.cache()),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
+        try (URLClassLoader loader = new URLClassLoader(jars.toArray(URL[]::new))) {
+            return unpacked(options.cache(), loader);
         }
     }
 
@@ -241,5 +265,10 @@ public record PostgresBinaries(Path directory) {
                 .forEach((name, size) -> command.addAll(List.of("-c", name + "=" + size)));
         settings.forEach(setting -> command.addAll(List.of("-c", setting)));
         return command;
+    }
+
+    /** Returns {@code bin/pg_rewind}, which the bundled build lacks. */
+    Path rewind() {
+        return directory.resolve("bin").resolve("pg_rewind");
     }
 }

@@ -10,10 +10,15 @@ import io.understudy.storage.adoption.ServerLayout;
 import io.understudy.storage.postgresql.snapshot.PostgresSnapshots;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.Replica;
+import io.understudy.storage.restore.RestoreOptions;
+import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +62,12 @@ public final class PostgresEngine implements ReplicatingEngine {
                 context.source(),
                 context.workers(),
                 context.nanos());
+    }
+
+    @Override
+    public RestoredCopy restoredCopy(DatabasePlace place, RestoreOptions options)
+            throws DatabaseException, IOException {
+        return new PostgresRestore(place, options);
     }
 
     @Override
@@ -117,5 +128,21 @@ public final class PostgresEngine implements ReplicatingEngine {
         }
         return Optional.of(
                 "postgresql" + (redHat.group(1) == null ? "" : "-" + redHat.group(1)) + ".service");
+    }
+
+    /** Checks the structure of a backup if it is one of the bundled engine. */
+    public static void checkIfBundled(InputStream backup) throws IOException {
+        InputStream in = new BufferedInputStream(backup);
+        int length = Short.BYTES + SeedWriter.MARK.length();
+        in.mark(length);
+        if (new String(in.readNBytes(length), ISO_8859_1).endsWith(SeedWriter.MARK)) {
+            in.reset();
+            try {
+                new SeedReader(Optional.empty(), Optional.empty(), Progress.ignored(), () -> {})
+                        .read(in);
+            } catch (DatabaseException neverCut) {
+                throw new IllegalStateException(neverCut);
+            }
+        }
     }
 }

@@ -15,6 +15,7 @@ import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.postgresql.compare.DatabaseComparer;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.CommandGate;
+import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseEvents;
@@ -60,7 +61,7 @@ public final class PostgresReplica implements Replica {
     private final CommandGate gate;
     private final OrderlyStop orderlyStop;
     private final Seeding seeding;
-    private final BaseBackups keeper;
+    private final BaseBackups backups;
     private final Upkeep upkeep;
     private final Children children;
     private final Optional<PostgresAdoption> adoption;
@@ -169,9 +170,9 @@ public final class PostgresReplica implements Replica {
         this.standbyCommand =
                 new StandbyCommand(this, gate, place, directory, settings, server, own, source);
         this.seeding = new Seeding(place, directory, own, adoption);
-        this.keeper =
+        this.backups =
                 new PostgresBaseBackups(
-                        place, directory, binaries, server, own, this::isRunningPrimary);
+                        place, directory, binaries, server, own, adoption, this::isRunningPrimary);
         this.upkeep = new Upkeep(place, settings, server, own, gate, workers, nanos);
     }
 
@@ -440,8 +441,8 @@ public final class PostgresReplica implements Replica {
     }
 
     @Override
-    public Optional<BaseBackups> keeper() {
-        return adoption.isPresent() ? Optional.empty() : Optional.of(keeper);
+    public BaseBackups backups() {
+        return backups;
     }
 
     @Override
@@ -458,6 +459,11 @@ public final class PostgresReplica implements Replica {
             return new DatabaseComparer(copy, sink)
                     .run(loser, () -> ReadConnections.toPrimary(place));
         }
+    }
+
+    @Override
+    public Contents contents() {
+        return new PostgresContents(place, own);
     }
 
     @Override

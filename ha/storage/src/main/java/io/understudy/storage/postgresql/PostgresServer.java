@@ -71,6 +71,10 @@ final class PostgresServer {
         this.gate = gate;
     }
 
+    PostgresBinaries binaries() {
+        return binaries;
+    }
+
     boolean running() {
         return child.filter(Child::isAlive).isPresent();
     }
@@ -369,6 +373,27 @@ final class PostgresServer {
     CommandResult run(List<String> command, String input, Duration limit)
             throws IOException, InterruptedException {
         return children.run(launch(command), input, limit);
+    }
+
+    /** Runs a program until it ends or the command is cut short. Its errors go into the log. */
+    void runCancellable(List<String> command, Duration limit)
+            throws DatabaseException, IOException, InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        Process process = children.pipe(launch(command));
+        try {
+            while (!process.waitFor(20, TimeUnit.MILLISECONDS)) {
+                gate.checkNotCut();
+                if (System.nanoTime() - deadline > 0) {
+                    throw new DatabaseException("storage.took-too-long", limit.toMinutes());
+                }
+            }
+            if (process.exitValue() != 0) {
+                throw new DatabaseException(
+                        Phrase.of("command.status", process.exitValue(), command.get(0)));
+            }
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     /** Writes everything under {@code path} to disk: one call instead of one for each file. */

@@ -141,7 +141,7 @@ final class PostgresSettings {
         ownTimeline = true;
     }
 
-    private String connection(Upstream upstream) throws IOException {
+    String connection(Upstream upstream) throws IOException {
         return String.join(
                 " ",
                 "host=" + String.join(",", upstream.hosts()),

@@ -251,7 +251,12 @@ final class PrimaryCommand {
         if (!promoted.getAndSet(false)) {
             return;
         }
-        later("the checkpoint after its promotion", () -> own.checkpoint(CHECKPOINT));
+        later(
+                "the checkpoint after its promotion",
+                () -> {
+                    own.checkpoint(CHECKPOINT);
+                    Rewind.allow(place, server.binaries(), own);
+                });
     }
 
     private Optional<String> replayed() throws SQLException {

@@ -74,19 +74,22 @@ record RolePasswords(
         server.stopInOrder(limit);
         own.close();
         if (adoption.isPresent()) {
-            adoption.get().run(server, OwnRoles.statements(place));
+            adoption.get().run(server, statements(place));
             return;
         }
         new SingleUser(binaries, server::run, false)
-                .run(
-                        directory.data(),
-                        "postgres",
-                        List.of(
-                                of(place, "ALTER", "\"" + place.name() + "\"", "application"),
-                                of(place, "ALTER", DatabasePlace.REPLICATOR, "replication"),
-                                // The last one is what is asked for: without it, all are set again.
-                                of(place, "ALTER", DatabasePlace.SUPERUSER, "superuser")),
-                        limit);
+                .run(directory.data(), "postgres", statements(place), limit);
+    }
+
+    /** Returns the statements that set the passwords of a copy's roles. */
+    static List<String> statements(DatabasePlace place) {
+        return place.isAdopted()
+                ? OwnRoles.statements(place)
+                : List.of(
+                        of(place, "ALTER", "\"" + place.name() + "\"", "application"),
+                        of(place, "ALTER", DatabasePlace.REPLICATOR, "replication"),
+                        // The last one is what is asked for: without it, all are set again.
+                        of(place, "ALTER", DatabasePlace.SUPERUSER, "superuser"));
     }
 
     private void promote(Duration limit)

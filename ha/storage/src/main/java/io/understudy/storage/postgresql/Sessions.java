@@ -89,6 +89,11 @@ final class Sessions extends ConnectionPool {
                 false);
     }
 
+    /** A server on loopback that was started on a restored copy. */
+    static Sessions temporary(int port, String user, String password) {
+        return new Sessions(List.of(TemporaryServer.HOST), port, user, password, false, false);
+    }
+
     /**
      * The other node's copy, as replicator; understands replication commands as well as SQL. Only
      * who knows the password can be at the other end, and nobody in between.

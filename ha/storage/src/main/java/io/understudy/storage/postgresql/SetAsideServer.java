@@ -7,6 +7,7 @@ import io.understudy.host.process.LogFile;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ final class SetAsideServer {
         return TemporaryServer.start(
                         binaries,
                         copy,
-                        TemporaryServer.freePort(0),
+                        RestoredCopy.freePort(0),
                         settings,
                         command ->
                                 children.start(

@@ -64,7 +64,8 @@ final class Slot {
                 });
     }
 
-    private static void keep(Connection connection, String name) throws SQLException {
+    /** Creates a slot, or replaces one that has lost its log. */
+    static void keep(Connection connection, String name) throws SQLException {
         Optional<String> status =
                 Queries.text(
                         connection,

@@ -105,6 +105,13 @@ final class StandbyCommand {
                     requested && followedIn.equals(Optional.of(epoch))
                             ? Retention.LATEST
                             : retention(verdict, epoch, upstream, state);
+            boolean first = !directory.exists();
+            if (!requested
+                    && retention == Retention.LATEST
+                    && rewinds(upstream, primary, state, limit, progress)) {
+                follows(epoch);
+                return new StandbyResult(false, Optional.empty(), Optional.empty());
+            }
             LOG.log(
                     System.Logger.Level.INFO,
                     "{0} is rebuilt from node {1}: {2}",
@@ -113,7 +120,7 @@ final class StandbyCommand {
                     verdict.reason());
             progress.at(0, Optional.empty());
             stopServer();
-            Optional<String> aside = copy(epoch, upstream, retention, progress);
+            Optional<String> aside = copy(epoch, upstream, retention, first, progress);
             start(upstream, limit);
             Verdict after = new Following(place, server, own, primary, gate).watch(limit);
             if (after.kind() != Verdict.Kind.FOLLOWS) {
@@ -124,6 +131,38 @@ final class StandbyCommand {
             directory.prune();
             directory.dropExpendable(1);
             return new StandbyResult(true, Optional.of(verdict.reason()), aside);
+        }
+    }
+
+    /** Returns whether the copy follows after a rewind, which discards its unsent WAL. */
+    private boolean rewinds(
+            Upstream upstream,
+            Sessions primary,
+            UpstreamState state,
+            Duration limit,
+            Progress progress)
+            throws DatabaseException, IOException, SQLException, InterruptedException {
+        Rewind rewind = new Rewind(place, directory, settings, server, gate);
+        if (SplitCopies.isMarked(directory) || !rewind.isPossible(primary, state.timeline())) {
+            return false;
+        }
+        progress.at(0, Optional.empty());
+        stopServer();
+        if (!rewind.run(upstream)) {
+            return false;
+        }
+        try {
+            start(upstream, limit);
+            return new Following(place, server, own, primary, gate).watch(limit).kind()
+                    == Verdict.Kind.FOLLOWS;
+        } catch (ServerEndedException e) {
+            gate.checkNotCut();
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} does not start after its rewind: {1}",
+                    place,
+                    e.getMessage());
+            return false;
         }
     }
 
@@ -266,7 +305,11 @@ final class StandbyCommand {
         settings.writeStandby(Optional.of(upstream));
         directory.writePassword(place.passwordFor().apply("application"));
         // Slots of a former primary would keep log for ever.
-        CopyDirectory.empty(directory.data().resolve("pg_replslot"));
+        for (Path slot : DurableFile.list(directory.data().resolve("pg_replslot"))) {
+            if (!slot.endsWith(WriteAheadLog.SLOT)) {
+                DurableFile.removeTree(slot);
+            }
+        }
         Path signal = directory.data().resolve("standby.signal");
         if (!Files.exists(signal)) {
             directory.own(Files.createFile(signal));
@@ -287,7 +330,7 @@ final class StandbyCommand {
     }
 
     private Optional<String> copy(
-            Epoch epoch, Upstream upstream, Retention retention, Progress progress)
+            Epoch epoch, Upstream upstream, Retention retention, boolean first, Progress progress)
             throws DatabaseException, IOException, InterruptedException {
         // An earlier attempt that did not come to its end left this.
         directory.prune();
@@ -320,7 +363,7 @@ final class StandbyCommand {
         directory.own(Files.createFile(incoming.resolve("standby.signal")));
         directory.markUntried(incoming);
         server.syncToDisk(incoming);
-        if (adoption.isPresent() && !directory.exists()) {
+        if (adoption.isPresent() && first) {
             adoption.get().configuration().install(configuration, directory.configurationBackup());
         }
         Optional<String> aside = directory.install(retention);

@@ -2,8 +2,6 @@ package io.understudy.storage.postgresql;
 
 import io.understudy.host.process.Child;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +38,7 @@ public record TemporaryServer(Child child, int port) implements AutoCloseable {
     /**
      * Starts a server, and returns after crash recovery, when it accepts connections.
      *
-     * @param port from {@link #freePort}
+     * @param port from {@code RestoredCopy.freePort}
      * @param settings further ones, each as {@code name=value}
      * @return empty if it does not start; its log says why
      */
@@ -61,13 +59,6 @@ public record TemporaryServer(Child child, int port) implements AutoCloseable {
             if (!ready) {
                 server.close();
             }
-        }
-    }
-
-    /** Returns the wanted port, or any for 0; throws if it is taken. */
-    public static int freePort(int wanted) throws IOException {
-        try (ServerSocket socket = new ServerSocket(wanted, 1, InetAddress.getByName(HOST))) {
-            return socket.getLocalPort();
         }
     }
 

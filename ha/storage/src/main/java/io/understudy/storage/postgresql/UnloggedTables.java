@@ -14,7 +14,7 @@ final class UnloggedTables {
     private static final Duration ANSWER = Duration.ofSeconds(10);
 
     /** A session in a template would get in the way of CREATE DATABASE. */
-    private static final String DATABASES =
+    static final String DATABASES =
             "SELECT datname FROM pg_database"
                     + " WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 ORDER BY 1";
 

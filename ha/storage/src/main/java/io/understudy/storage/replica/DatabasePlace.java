@@ -3,6 +3,7 @@ package io.understudy.storage.replica;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
 import io.understudy.host.process.LogFile;
 import io.understudy.text.Phrase;
 import io.understudy.text.Phrased;
@@ -70,6 +71,24 @@ public record DatabasePlace(
      */
     public static List<String> listening(boolean moving, List<String> own) {
         return moving ? List.of("*") : own;
+    }
+
+    /** Returns the place of a database that is restored: it has no peer, and listens nowhere. */
+    public static DatabasePlace offline(
+            InstanceName instance,
+            DatabaseConfiguration database,
+            NodeName node,
+            Path data,
+            Function<String, String> passwordFor) {
+        return new DatabasePlace(
+                instance,
+                database,
+                new Member(node, "127.0.0.1"),
+                Optional::empty,
+                data,
+                List::of,
+                List::of,
+                passwordFor);
     }
 
     /** Returns whether the server is the site's own. */

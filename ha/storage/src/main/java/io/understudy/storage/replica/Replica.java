@@ -155,10 +155,8 @@ public interface Replica extends AutoCloseable {
      */
     void seed(Epoch epoch, OutputStream out) throws DatabaseException, InterruptedException;
 
-    /**
-     * Returns what makes copies of this database that are kept for another day; empty if adopted.
-     */
-    Optional<BaseBackups> keeper();
+    /** Returns what takes backups of this database. */
+    BaseBackups backups();
 
     /**
      * Compares a copy that was set aside with the primary, on whichever node that runs; one at a
@@ -166,6 +164,9 @@ public interface Replica extends AutoCloseable {
      */
     SplitDatabase compareSetAside(SplitCopy copy, DifferenceSink sink)
             throws IOException, SQLException, InterruptedException;
+
+    /** Opens this copy for the content check; the caller closes it. */
+    Contents contents();
 
     /** Returns how a service reaches this database. */
     DatabaseAccess access();

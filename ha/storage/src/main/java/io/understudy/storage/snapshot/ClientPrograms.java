@@ -22,9 +22,13 @@ public record ClientPrograms(ProgramSearch search, List<String> names) {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** As in "pg_dump (PostgreSQL) 15.4", "Distrib 10.11.6-MariaDB" and "from 11.4.2-MariaDB". */
+    /**
+     * As in "pg_dump (PostgreSQL) 15.4", "Distrib 10.11.6-MariaDB" "from 11.4.2-MariaDB" and "Ver
+     * 8.4.2 for Linux".
+     */
     private static final Pattern VERSION =
-            Pattern.compile("(?:\\(PostgreSQL\\)|Distrib|from) ([0-9]{1,9}(?:\\.[0-9]{1,9})*)");
+            Pattern.compile(
+                    "(?:\\(PostgreSQL\\)|Distrib|from|Ver(?= \\S+ for )) ([0-9]{1,9}(?:\\.[0-9]{1,9})*)");
 
     /** A program that runs, and the version that it reports. */
     public record Installed(Path path, String version) {

@@ -2,6 +2,7 @@ package io.understudy.storage.contract;
 
 import static io.understudy.storage.contract.EnginePair.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,17 +10,22 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
+import io.understudy.host.process.StopMode;
 import io.understudy.storage.adoption.ServerSurvey;
 import io.understudy.storage.replica.DatabaseEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -181,5 +187,46 @@ class AdoptedPostgresTest extends AdoptionContract {
                 session.close();
             }
         }
+    }
+
+    /** Leaves alpha killed with a row that beta, now the primary, never received. */
+    private void divergeUnacknowledged() throws Exception {
+        pair.pair();
+        alpha.sql("INSERT INTO items VALUES (1)");
+        beta.kill();
+        Future<List<String>> waiting =
+                pair.workers.submit(() -> alpha.sql("INSERT INTO items VALUES (2)"));
+        assertThrows(TimeoutException.class, () -> waiting.get(1, TimeUnit.SECONDS));
+        alpha.kill();
+        beta.promote(2);
+        beta.sql("INSERT INTO items VALUES (3)");
+        alpha.restartNode();
+    }
+
+    @Test
+    void aFormerPrimaryWithUnacknowledgedCommitsIsRewound() throws Exception {
+        divergeUnacknowledged();
+        pair.cutAfter = 0;
+
+        assertFalse(alpha.follow(2, 0).seeded());
+        beta.makeSynchronous(2);
+        beta.kill();
+        alpha.promote(3);
+        assertEquals(List.of("1", "3"), alpha.sql("SELECT id FROM items ORDER BY id"));
+        alpha.engine.stop(new Epoch(3), StopMode.ORDERLY, LIMIT);
+        alpha.engine.leaveBehind(true);
+        alpha.site().start();
+        assertEquals("0", alpha.site().admin(ownAccountsQuery()));
+    }
+
+    @Test
+    void aRewindThatFailsIsFollowedByASeed() throws Exception {
+        divergeUnacknowledged();
+        // pg_rewind cannot overwrite it.
+        Files.setPosixFilePermissions(
+                alpha.data().resolve("postgresql.auto.conf"),
+                PosixFilePermissions.fromString("r--------"));
+        assertTrue(alpha.follow(2, 0).seeded());
+        assertEquals(List.of("1", "3"), alpha.sql("SELECT id FROM items ORDER BY id"));
     }
 }

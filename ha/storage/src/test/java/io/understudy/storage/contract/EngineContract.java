@@ -1,6 +1,7 @@
 package io.understudy.storage.contract;
 
 import static io.understudy.storage.contract.EnginePair.LIMIT;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,13 +14,19 @@ import io.understudy.core.node.NodeName;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.os.process.ProcessId;
+import io.understudy.storage.compare.ContentComparison;
+import io.understudy.storage.compare.Fingerprints;
 import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.storage.postgresql.QuickDirectory;
+import io.understudy.storage.replica.ChangeLog;
+import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.StaleEpochException;
+import io.understudy.storage.replica.StandbyProgress;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
+import io.understudy.storage.restore.RestoredCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +34,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -238,6 +247,153 @@ abstract class EngineContract {
         assertTrue(Files.exists(second) && permanent.stream().allMatch(Files::exists));
         assertFalse(beta.follow(1, 0).seeded());
         assertEquals(List.of("1"), beta.sql("SELECT id FROM items"));
+    }
+
+    @Test
+    void aBackupAndItsLogRestoreToASecondAcrossAFailoverAndReplaceTheLiveData() throws Exception {
+        pair.pair();
+        SavedLog log = new SavedLog(pair);
+        alpha.sql("INSERT INTO items VALUES (1)");
+        byte[] backup = log.backUp(alpha);
+        alpha.sql("INSERT INTO items VALUES (2)");
+        log.save(alpha);
+        // The old primary never saves this row.
+        alpha.sql("INSERT INTO items VALUES (3)");
+        alpha.kill();
+        beta.promote(2);
+        beta.sql("INSERT INTO items VALUES (4)");
+        alpha.restartNode();
+        alpha.follow(2, 0);
+        beta.makeSynchronous(2);
+        log.save(beta);
+        beta.sql("INSERT INTO items VALUES (5)");
+        Instant target = SavedLog.nextSecond();
+        beta.sql("INSERT INTO items VALUES (6)");
+        beta.sql("DROP TABLE items");
+        log.save(beta);
+
+        try (RestoredCopy copy = log.restore(beta, backup, Optional.of(target))) {
+            copy.check(copy.open(0));
+            assertThrows(SQLException.class, () -> beta.sql("SELECT id FROM items"));
+            beta.engine.stop(new Epoch(2), StopMode.ORDERLY, LIMIT);
+            copy.install();
+        }
+        beta.restartNode();
+        beta.promote(3);
+        String all = "SELECT id FROM items ORDER BY id";
+        assertEquals(List.of("1", "2", "3", "4", "5"), beta.sql(all));
+        assertThrows(ChangeLog.GapException.class, () -> log.save(beta));
+        beta.sql("INSERT INTO items VALUES (7)");
+        assertFalse(beta.engine.observe().standbyCaughtUp(), "the standby has the replaced data");
+        assertTrue(alpha.follow(3, 0).aside().isPresent());
+        beta.makeSynchronous(3);
+        Wait.until("equal copies", LIMIT, () -> alpha.sql(all).equals(beta.sql(all)));
+        assertFalse(
+                new SetAsideCopies(NodeName.of("beta"), beta.place.data().resolve("databases"))
+                        .list(beta.place.instance())
+                        .isEmpty());
+    }
+
+    @Test
+    void aBacklogOfLogIsKeptOnTheStandbyAndReadInSeveralPieces() throws Exception {
+        pair.pair();
+        SavedLog log = new SavedLog(pair);
+        alpha.sql("CREATE TABLE wide (id int PRIMARY KEY, value text)");
+        byte[] backup = log.backUp(alpha);
+        log.save(alpha);
+        for (int batch = 0; batch < 5; batch++) {
+            alpha.sql(fillWide(batch * 30_000, 30_000));
+        }
+        alpha.engine.prepareStop(new Epoch(1), LIMIT);
+        alpha.engine.stop(new Epoch(1), StopMode.ORDERLY, LIMIT);
+        beta.engine.stop(new Epoch(1), StopMode.ORDERLY, LIMIT);
+        beta.promote(2);
+        assertTrue(log.save(beta) > 1);
+
+        try (RestoredCopy copy = log.restore(beta, backup, Optional.empty())) {
+            beta.engine.stop(new Epoch(2), StopMode.ORDERLY, LIMIT);
+            copy.install();
+        }
+        beta.restartNode();
+        beta.promote(3);
+        assertEquals(List.of("150000"), beta.sql("SELECT count(*) FROM wide"));
+    }
+
+    /** Returns the statement that adds rows of 1,000 characters with consecutive IDs. */
+    String fillWide(int first, int count) {
+        return "INSERT INTO wide SELECT id, repeat('x', 1000) FROM generate_series(%d, %d) id"
+                .formatted(first, first + count - 1);
+    }
+
+    /**
+     * Changes the value "original" in the table "wide" on the standby, unknown to the replication.
+     */
+    void damageStandby() throws Exception {
+        alpha.sql("ALTER TABLE wide SET (autovacuum_enabled = false)");
+        String file = alpha.sql("SELECT pg_relation_filepath('wide')").get(0);
+        // After the primary's last checkpoint, the standby does not replay the table's log again.
+        alpha.engine.stop(new Epoch(1), StopMode.ORDERLY, LIMIT);
+        StandbyProgress.Mark mark = alpha.engine.standbyProgress().received();
+        Wait.until("the checkpoint", LIMIT, mark::isApplied);
+        beta.engine.stop(new Epoch(1), StopMode.ORDERLY, LIMIT);
+        Path table = beta.data().resolve(file);
+        Files.writeString(
+                table,
+                Files.readString(table, ISO_8859_1).replace("original", "0riginal"),
+                ISO_8859_1);
+        alpha.promote(2);
+        beta.follow(2, 0);
+    }
+
+    private ContentComparison.Result compare() throws Exception {
+        try (Contents own = alpha.engine.contents();
+                Contents other = beta.engine.contents()) {
+            return new ContentComparison(
+                            own,
+                            (range, digest) ->
+                                    Optional.of(other.read(range))
+                                            .filter(
+                                                    rows ->
+                                                            !Fingerprints.digest(rows)
+                                                                    .equals(digest)),
+                            () -> {})
+                    .run();
+        }
+    }
+
+    @Test
+    void theContentCheckPassesUnderWritesAndNamesATableThatDiffers() throws Exception {
+        pair.pair();
+        alpha.sql("CREATE TABLE wide (id int PRIMARY KEY, value text)");
+        alpha.sql(fillWide(0, 12_000));
+        alpha.sql("INSERT INTO wide VALUES (20000, 'original')");
+        alpha.sql("CREATE TABLE flags (state int, note varchar(10))");
+        alpha.sql("INSERT INTO flags VALUES (0, NULL), (0, NULL), (1, 'x')");
+        AtomicBoolean toggling = new AtomicBoolean(true);
+        Future<Object> toggles =
+                pair.workers.submit(
+                        () -> {
+                            try (Connection connection = alpha.connect();
+                                    Statement statement = connection.createStatement()) {
+                                while (toggling.get()) {
+                                    statement.execute("UPDATE flags SET state = 1 - state");
+                                }
+                            }
+                            return null;
+                        });
+        try (Writers writers = new Writers(pair)) {
+            writers.awaitProgress();
+            ContentComparison.Result result = compare();
+            assertEquals(ContentComparison.Verdict.EQUAL, result.verdict(), result::toString);
+        } finally {
+            toggling.set(false);
+        }
+        toggles.get();
+
+        damageStandby();
+        ContentComparison.Result result = compare();
+        assertEquals(ContentComparison.Verdict.DIFFERENT, result.verdict(), result::toString);
+        assertTrue(result.detail().toString().matches("app\\.(public\\.)?wide"), result::toString);
     }
 
     @Test

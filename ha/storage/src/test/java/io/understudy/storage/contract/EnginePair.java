@@ -3,8 +3,8 @@ package io.understudy.storage.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Engine;
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
@@ -18,10 +18,11 @@ import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.Spawner;
 import io.understudy.os.process.ProcessId;
+import io.understudy.storage.ReplicatingEngine;
 import io.understudy.storage.data.CopyProcesses;
-import io.understudy.storage.mariadb.MariaDbReplica;
 import io.understudy.storage.postgresql.PostgresReplica;
 import io.understudy.storage.postgresql.SharedBinaries;
+import io.understudy.storage.registry.StorageEngines;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
@@ -145,9 +146,17 @@ final class EnginePair implements AutoCloseable {
                                 seeds,
                                 workers,
                                 EnginePair.this::nanos);
-            } else if (site().engine() == Engine.MARIADB) {
+            } else if (site().engine() != Engine.POSTGRESQL) {
                 engine =
-                        new MariaDbReplica(place, children, seeds, workers, EnginePair.this::nanos);
+                        StorageEngines.of(place.database())
+                                .replica(
+                                        place,
+                                        new ReplicatingEngine.Context(
+                                                null,
+                                                children,
+                                                seeds,
+                                                workers,
+                                                EnginePair.this::nanos));
             } else {
                 engine =
                         PostgresReplica.adopted(
@@ -229,12 +238,12 @@ final class EnginePair implements AutoCloseable {
         Connection connect() throws SQLException, IOException {
             Optional<Path> file = engine.access().passwordFile();
             String password = file.isPresent() ? Files.readString(file.get()).strip() : "secret";
-            String scheme = place.database().engine() == Engine.MARIADB ? "mariadb" : "postgresql";
+            String url =
+                    place.database().engine() == Engine.POSTGRESQL
+                            ? "jdbc:postgresql://%s:%d/app"
+                            : "jdbc:mariadb://%s:%d/app?allowPublicKeyRetrieval=true";
             Connection connection =
-                    DriverManager.getConnection(
-                            "jdbc:%s://%s:%d/app".formatted(scheme, place.host(), port),
-                            "app",
-                            password);
+                    DriverManager.getConnection(url.formatted(place.host(), port), "app", password);
             connection.setNetworkTimeout(Runnable::run, 30_000);
             return connection;
         }

@@ -117,4 +117,24 @@ abstract class Installation {
         }
         return output.strip();
     }
+
+    /** Creates a key and its certificate in one file. */
+    Path certificate() throws Exception {
+        Path file = home.resolve("server.pem");
+        run(
+                asOwner(
+                        "openssl",
+                        "req",
+                        "-x509",
+                        "-newkey",
+                        "rsa:2048",
+                        "-nodes",
+                        "-subj",
+                        "/CN=test",
+                        "-keyout",
+                        file,
+                        "-out",
+                        file));
+        return file;
+    }
 }

@@ -139,6 +139,7 @@ final class MariaDbInstallation extends Installation {
         admin("GRANT REPLICATION SLAVE ON *.* TO replica@'%' IDENTIFIED BY 'secret'");
         stop();
         standby.stop();
+        configure("ssl_cert = %1$s\nssl_key = %1$s\n".formatted(certificate()));
         String durable = "log_bin\nbinlog_format = ROW\nsync_binlog = 1\n";
         configure(
                 durable
@@ -151,7 +152,7 @@ final class MariaDbInstallation extends Installation {
         start();
         standby.start();
         standby.admin(
-                "CHANGE MASTER TO master_host = '%s', master_port = %d, master_user = 'replica', master_password = 'secret', master_use_gtid = slave_pos; START SLAVE"
+                "CHANGE MASTER TO master_host = '%s', master_port = %d, master_user = 'replica', master_password = 'secret', master_use_gtid = slave_pos, master_ssl = 1, master_ssl_verify_server_cert = 0; START SLAVE"
                         .formatted(address, port));
     }
 }

@@ -103,6 +103,19 @@ class MariaDbTest extends AdoptionContract {
         onStandby.execute("LOCK TABLES items READ");
     }
 
+    @Override
+    String fillWide(int first, int count) {
+        return "INSERT INTO wide SELECT seq, repeat('x', 1000) FROM seq_%d_to_%d"
+                .formatted(first, first + count - 1);
+    }
+
+    @Override
+    void damageStandby() throws Exception {
+        beta.site()
+                .admin(
+                        "SET sql_log_bin = 0; UPDATE wide SET value = '0riginal' WHERE value = 'original'");
+    }
+
     @Test
     void aMemoryTableThatIsCreatedLaterIsNamed() throws Exception {
         pair.pair();

@@ -165,6 +165,9 @@ final class PostgresInstallation extends Installation {
     void replicateTo(Installation standby, String address) throws Exception {
         stop();
         standby.stop();
+        configure(
+                "ssl = on\nssl_cert_file = '%1$s'\nssl_key_file = '%1$s'\n"
+                        .formatted(certificate()));
         configure("listen_addresses = '" + address + "'\nsynchronous_standby_names = '*'\n");
         Files.writeString(
                 configFile().resolveSibling("pg_hba.conf"),

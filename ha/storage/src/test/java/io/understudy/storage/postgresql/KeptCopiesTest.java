@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
-import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.BundledBackups;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
@@ -36,7 +36,7 @@ class KeptCopiesTest {
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, binaries, PORT)) {
             DatabasePair.Side alpha = pair.alpha;
-            BaseBackups keeper = alpha.engine.keeper().orElseThrow();
+            BundledBackups keeper = ((BundledBackups) alpha.engine.backups());
             ByteArrayOutputStream copied = new ByteArrayOutputStream();
             assertThrows(DatabaseException.class, () -> keeper.copy(copied));
             assertEquals(0, keeper.bytes());
@@ -95,9 +95,8 @@ class KeptCopiesTest {
             String schema = alpha.ask("SELECT current_database() || '.public.'");
             assertEquals(
                     List.of(schema + "\"U u\"", schema + "s"),
-                    alpha.engine.keeper().orElseThrow().uncopiedTables().stream()
-                            .sorted()
-                            .toList());
+                    ((BundledBackups) alpha.engine.backups())
+                            .uncopiedTables().stream().sorted().toList());
             Wait.until(
                     "the notice",
                     LIMIT.plusMinutes(1),

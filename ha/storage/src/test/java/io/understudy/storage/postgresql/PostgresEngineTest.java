@@ -246,9 +246,7 @@ class PostgresEngineTest {
     void goesOnWithTheFirstDatabaseWhereItsCreationWasCut() throws Exception {
         Epoch later = new Epoch(3);
         try (ServerSocket taken = new ServerSocket()) {
-            taken.bind(
-                    new InetSocketAddress(
-                            alpha.engine.access().host(), alpha.engine.access().port()));
+            taken.bind(new InetSocketAddress(PORT));
             assertThrows(
                     DatabaseException.class,
                     () ->

@@ -1,5 +1,7 @@
 package io.understudy.os.files;
 
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -196,6 +199,16 @@ public final class DurableFile {
     public static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
+        }
+    }
+
+    /**
+     * Writes everything on a path's file system to disk: one call in place of one for each file.
+     */
+    public static void syncFileSystem(Path path) throws IOException {
+        CommandResult result = Command.of("sync", "-f", path.toString()).run(Duration.ofHours(12));
+        if (!result.succeeded()) {
+            throw new IOException(result.lastLine());
         }
     }
 }

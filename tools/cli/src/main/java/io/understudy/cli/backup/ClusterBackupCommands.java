@@ -1,20 +1,31 @@
 package io.understudy.cli.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.archive.Store;
 import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
+import io.understudy.cli.node.Distribution;
+import io.understudy.cli.remote.NodeClient;
+import io.understudy.cli.show.Bytes;
 import io.understudy.cli.text.Columns;
 import io.understudy.cluster.document.SavedFile;
 import io.understudy.cluster.join.HostFile;
+import io.understudy.core.config.parse.Checked;
+import io.understudy.core.database.PostgresRelease;
+import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /** Registers the commands of {@code understudy cluster-backup}. */
@@ -22,6 +33,13 @@ public final class ClusterBackupCommands {
 
     /** The REST resource. */
     public static final String PATH = "/api/v1/cluster-backup";
+
+    /** A request that tests a target or asks another node may take this long. */
+    static final Duration START_LIMIT = Duration.ofSeconds(60);
+
+    private static final Duration LIMIT = Duration.ofHours(24);
+    private static final long POLL_MILLIS = 500;
+    private static final int PROGRESS_WIDTH = 12;
 
     private ClusterBackupCommands() {}
 
@@ -33,6 +51,12 @@ public final class ClusterBackupCommands {
         group.addSubcommand(new RestoreClusterCommand(console));
         group.addSubcommand(new ScheduleBackupCommand(console));
         group.addSubcommand(new ListBackupsCommand(console));
+        group.addSubcommand(new CoverageCommand(console));
+        group.addSubcommand(new RunBackupCommand(console));
+        group.addSubcommand(new RestoreDrillCommand(console));
+        group.addSubcommand(new RecoverCommand(console));
+        group.addSubcommand(new ReplaceLiveCommand(console));
+        group.addSubcommand(new DiscardCommand(console));
         group.addSubcommand(new RestoreDatabaseCommand(console));
         group.addSubcommand(new ExportDatabaseCommand(console));
         line.addSubcommand("cluster-backup", group);
@@ -46,8 +70,91 @@ public final class ClusterBackupCommands {
         }
     }
 
+    /** Reads rclone's configuration; null stands for the user's own. */
+    static String rcloneConfig(Console console, Path named) {
+        Path file =
+                named != null
+                        ? named
+                        : Path.of(
+                                System.getProperty("user.home"),
+                                ".config",
+                                "rclone",
+                                "rclone.conf");
+        try {
+            Checked<String> text = SavedFile.text(file);
+            if (!text.isGood()) {
+                throw new IOException(text.problems().get(0).sentence());
+            }
+            return text.orThrow();
+        } catch (IOException e) {
+            throw console.failure(ExitCode.FAILED, "archive.rclone-unreadable", file, e);
+        }
+    }
+
+    /** Waits for a run, and throws if it fails. On a terminal it shows the progress. */
+    static JsonNode await(Console console, NodeClient client, JsonNode begun)
+            throws InterruptedException {
+        String path = PATH + "/runs/" + begun.path("id").asText();
+        long start = System.nanoTime();
+        JsonNode run = client.get(path);
+        while (run.path("state").asText().equals("RUNNING")) {
+            if (System.nanoTime() - start > LIMIT.toNanos()) {
+                throw console.failure(ExitCode.IN_PROGRESS, "archive.still-running");
+            }
+            if (console.terminal() && run.path("bytes").asLong() > 0) {
+                console.err()
+                        .print(
+                                Columns.fit(Bytes.show(run.path("bytes").asLong()), PROGRESS_WIDTH)
+                                        + "\r");
+            }
+            Thread.sleep(POLL_MILLIS);
+            run = client.get(path);
+        }
+        if (!run.path("state").asText().equals("DONE")) {
+            throw new Failure(
+                    ExitCode.FAILED, run.path("error").asText(), run.path("next").asText());
+        }
+        return run;
+    }
+
+    /** Starts a run, and waits for it. */
+    static JsonNode run(Console console, NodeClient any, String path, Map<String, ?> body)
+            throws InterruptedException {
+        JsonNode begun = any.waiting(START_LIMIT).post(PATH + path, body);
+        return await(console, any.staying(), begun);
+    }
+
+    static void requireSameMajor(BackupManifest manifest) throws BackupException {
+        if (manifest.postgresqlMajor() != PostgresRelease.MAJOR) {
+            throw new BackupException(
+                    Phrase.of(
+                            "backup.other-postgresql",
+                            manifest.postgresqlMajor(),
+                            PostgresRelease.MAJOR),
+                    Phrase.of("backup.use-release", manifest.version()));
+        }
+    }
+
+    /** Returns how this command restores. Without a database it needs no distribution. */
+    static RestoreOptions restoreOptions(
+            Console console, BackupManifest manifest, Optional<String> postgresql, Path cache) {
+        return new RestoreOptions(
+                ".restored",
+                Optional.empty(),
+                postgresql,
+                cache,
+                manifest.databases().stream()
+                        .findAny()
+                        .map(
+                                any ->
+                                        Distribution.find(console)
+                                                .home()
+                                                .resolve("lib")
+                                                .resolve("node")));
+    }
+
     /** Describes what went wrong with an archive. */
-    static Failure failure(Console console, Path archive, IOException cause) {
+    static Failure failure(Console console, Object archive, IOException cause) {
         BackupException known = BackupException.of(cause);
         Locale locale = console.messages().locale();
         return new Failure(
@@ -62,7 +169,7 @@ public final class ClusterBackupCommands {
                 manifest.cluster(),
                 manifest.created().truncatedTo(ChronoUnit.SECONDS),
                 manifest.version());
-        for (BackupManifest.Database database : manifest.databases()) {
+        for (Store database : manifest.databases()) {
             console.say("archive.database", database);
         }
         manifest.hosts().stream()

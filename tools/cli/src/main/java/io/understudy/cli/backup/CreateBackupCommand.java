@@ -18,20 +18,26 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code understudy cluster-backup create}: has a node write an archive, and moves it here. */
 @Command(name = "create")
 final class CreateBackupCommand extends RemoteCommand {
 
     private static final String ARCHIVES = ClusterBackupCommands.PATH + "/archives";
-    private static final Duration LIMIT = Duration.ofHours(24);
-    private static final long POLL_MILLIS = 500;
 
-    @Mixin private ArchiveOptions archive = new ArchiveOptions();
+    @Parameters(index = "0", paramLabel = "FILE", descriptionKey = "archive.option.file")
+    private Path target;
+
+    @Option(
+            names = "--passphrase-file",
+            required = true,
+            paramLabel = "FILE",
+            descriptionKey = "archive.option.passphrase")
+    private Path passphraseFile;
 
     CreateBackupCommand(Console console) {
         super(console);
@@ -39,8 +45,8 @@ final class CreateBackupCommand extends RemoteCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        Path file = archive.file();
-        Passphrase passphrase = archive.passphrase(console);
+        Path file = target.toAbsolutePath().normalize();
+        Passphrase passphrase = ClusterBackupCommands.passphrase(console, passphraseFile);
         passphrase
                 .problem()
                 .ifPresent(
@@ -59,7 +65,7 @@ final class CreateBackupCommand extends RemoteCommand {
                 Files.deleteIfExists(partial);
             }
         } catch (IOException e) {
-            throw archive.failure(console, e);
+            throw ClusterBackupCommands.failure(console, file, e);
         }
         return ExitCode.DONE;
     }
@@ -70,7 +76,7 @@ final class CreateBackupCommand extends RemoteCommand {
         JsonNode begun =
                 any.post(ARCHIVES, Map.of("passphrase", passphrase.reveal(), "local", true));
         NodeClient client = any.staying();
-        JsonNode run = await(client, begun);
+        JsonNode run = ClusterBackupCommands.await(console, client, begun);
         String stored = ARCHIVES + "/" + RestPath.encoded(run.path("archive").asText());
         long usable = Files.getFileStore(partial).getUsableSpace();
         if (usable < run.path("bytes").asLong()) {
@@ -85,24 +91,6 @@ final class CreateBackupCommand extends RemoteCommand {
                     ClusterBackupCommands.describe(console, manifest);
                     console.say("archive.created", file, Bytes.show(run.path("bytes").asLong()));
                 });
-    }
-
-    private JsonNode await(NodeClient client, JsonNode begun) throws InterruptedException {
-        String path = ClusterBackupCommands.PATH + "/runs/" + begun.path("id").asText();
-        long start = System.nanoTime();
-        JsonNode run = client.get(path);
-        while (run.path("state").asText().equals("RUNNING")) {
-            if (System.nanoTime() - start > LIMIT.toNanos()) {
-                throw console.failure(ExitCode.IN_PROGRESS, "archive.still-running");
-            }
-            Thread.sleep(POLL_MILLIS);
-            run = client.get(path);
-        }
-        if (!run.path("state").asText().equals("DONE")) {
-            throw new Failure(
-                    ExitCode.FAILED, run.path("error").asText(), run.path("next").asText());
-        }
-        return run;
     }
 
     /** The file gets its name only when it has been read back and is on disk. */

@@ -1,21 +1,39 @@
 package io.understudy.cli.backup;
 
 import io.understudy.backup.archive.ArchiveReader;
-import io.understudy.backup.archive.BackupManifest;
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.RestorePlan;
+import io.understudy.backup.archive.Store;
+import io.understudy.backup.restore.RestoredDatabase;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.storage.postgresql.tools.DatabaseLogin;
+import io.understudy.core.config.database.Adoption;
+import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.database.UncopiedTables;
+import io.understudy.core.node.NodeName;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.io.ResourceStack;
+import io.understudy.os.threads.Threads;
+import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.restore.RestoredCopy;
+import io.understudy.text.Phrase;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.BindException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Base of the commands that start one database of an archive beside the live one. */
+/** Base of the commands that open one store of an archive, and leave the live one alone. */
 abstract class DatabaseCommand implements Callable<Integer> {
 
     final Console console;
@@ -42,38 +60,127 @@ abstract class DatabaseCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** Returns the port for the server; 0 for a free one. */
-    abstract int port();
+    /** Does the command's work on a store of the open archive. */
+    abstract void use(ArchiveReader reader, RestorePlan plan, Store store)
+            throws IOException, InterruptedException;
 
-    /** Does the command's work while the server runs. */
-    abstract void use(TemporaryDatabase server, DatabaseLogin login) throws InterruptedException;
+    /** Works with a database while its server runs. */
+    interface Session {
+        void with(RestoredDatabase database, RestoredCopy.Login login) throws InterruptedException;
+    }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (ArchiveReader reader = archive.open(console)) {
-            BackupManifest.Database database = choose(reader.manifest().databases());
-            try (TemporaryDatabase server =
-                    new TemporaryDatabase(
-                            console,
-                            workDirectory,
-                            Optional.ofNullable(programs).map(Path::toAbsolutePath))) {
-                use(server, server.start(reader, database, port()));
-            }
+        try (ArchiveOptions source = archive;
+                ArchiveReader reader = source.open(console, this::isMeant)) {
+            Store store = choose(reader.manifest().databases());
+            archive.describe(console, List.of(store));
+            use(reader, new RestorePlan(reader.manifest(), List.of(), Map.of()), store);
         } catch (IOException e) {
             throw archive.failure(console, e);
         }
         return ExitCode.DONE;
     }
 
-    private BackupManifest.Database choose(List<BackupManifest.Database> all) {
-        List<BackupManifest.Database> matching =
-                all.stream()
-                        .filter(
-                                one ->
-                                        name == null
-                                                || name.equals(one.name())
-                                                || name.equals(one.toString()))
-                        .toList();
+    private boolean isMeant(Store store) {
+        return name == null
+                ? !store.name().startsWith(DirectoryConfiguration.STORE_PREFIX)
+                : store.isNamed(name);
+    }
+
+    /**
+     * Restores a replicated database into a temporary directory, and starts it with a password of
+     * its own. Ctrl-C deletes it too.
+     *
+     * @param port 0 for a free one
+     */
+    void serve(ArchiveReader reader, RestorePlan plan, Store store, int port, Session session)
+            throws IOException, InterruptedException {
+        ClusterBackupCommands.requireSameMajor(plan.manifest());
+        DatabaseConfiguration configured =
+                store.asReplicated(plan.instanceOf(store))
+                        .orElseThrow(
+                                () ->
+                                        console.failure(
+                                                ExitCode.FAILED, "archive.use-export", store));
+        requireFree(port);
+        Path root =
+                Files.createTempDirectory(workDirectory.toAbsolutePath(), "understudy-restored-");
+        try (ResourceStack resources = new ResourceStack()) {
+            resources.add(() -> DurableFile.removeTree(root));
+            Runtime.getRuntime()
+                    .addShutdownHook(
+                            Threads.create("understudy-remove-database", resources::close));
+            Optional<Path> own = Optional.ofNullable(programs).map(Path::toAbsolutePath);
+            DatabasePlace place =
+                    DatabasePlace.offline(
+                            store.instanceName(),
+                            in(root, configured, own),
+                            NodeName.of(plan.hosts().get(0).name()),
+                            root,
+                            purpose -> UUID.randomUUID().toString());
+            RestoredDatabase database =
+                    new RestoredDatabase(
+                            place,
+                            ClusterBackupCommands.restoreOptions(
+                                    console,
+                                    plan.manifest(),
+                                    own.map(Path::toString),
+                                    root.resolve("cache")),
+                            archive.logs());
+            resources.add(database);
+            reader.readOnly(
+                    store,
+                    new ArchiveReader.Visitor() {
+                        @Override
+                        public void store(Store found, InputStream content) throws IOException {
+                            database.unpack(content);
+                        }
+                    });
+            database.recover();
+            if (!database.emptyTables().isEmpty()) {
+                console.say("archive.unlogged", store, UncopiedTables.list(database.emptyTables()));
+            }
+            session.with(database, database.open(port));
+        }
+    }
+
+    /** Returns an adopted database as if it were in the temporary directory. */
+    private static DatabaseConfiguration in(
+            Path root, DatabaseConfiguration database, Optional<Path> programs) {
+        return new DatabaseConfiguration(
+                database.name(),
+                database.engine(),
+                database.protection(),
+                database.withoutStandby(),
+                database.port(),
+                database.settings(),
+                database.adoption()
+                        .map(
+                                site ->
+                                        new Adoption(
+                                                root.resolve("server").toString(),
+                                                Optional.of(root.resolve("unused").toString()),
+                                                programs.map(
+                                                                directory ->
+                                                                        directory
+                                                                                .resolve("bin")
+                                                                                .toString())
+                                                        .or(site::programs),
+                                                Optional.empty())));
+    }
+
+    private static void requireFree(int port) throws IOException {
+        try {
+            RestoredCopy.freePort(port);
+        } catch (BindException | IllegalArgumentException e) {
+            throw new BackupException(
+                    Phrase.of("backup.port-unavailable", port), Phrase.of("backup.other-port"));
+        }
+    }
+
+    private Store choose(List<Store> all) {
+        List<Store> matching = all.stream().filter(this::isMeant).toList();
         if (matching.size() != 1) {
             throw console.failure(
                     ExitCode.FAILED,

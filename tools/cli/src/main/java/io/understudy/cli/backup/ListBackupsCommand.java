@@ -9,9 +9,13 @@ import io.understudy.cli.show.Bytes;
 import io.understudy.cli.text.Columns;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
+import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 
-/** {@code understudy cluster-backup list}: the state, and the archives on the nodes. */
+/**
+ * {@code understudy cluster-backup list}: the state, and the archives on the nodes and off site.
+ */
 @Command(name = "list")
 final class ListBackupsCommand extends RemoteCommand {
 
@@ -38,6 +42,15 @@ final class ListBackupsCommand extends RemoteCommand {
         for (BackupArchive one : found.archives()) {
             String size = Columns.right(Bytes.show(one.bytes()), SIZE_WIDTH);
             console.out().println(one.created() + size + "  " + one.node() + ":" + one.path());
+        }
+        for (BackupArchive one :
+                Objects.requireNonNullElse(found.offSite(), List.<BackupArchive>of())) {
+            console.out()
+                    .println(
+                            one.created()
+                                    + Columns.right(Bytes.show(one.bytes()), SIZE_WIDTH)
+                                    + "  "
+                                    + Columns.printable(one.path()));
         }
         found.unreachable().forEach(name -> console.say("archive.unlisted", name));
     }

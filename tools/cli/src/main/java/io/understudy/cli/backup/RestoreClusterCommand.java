@@ -5,6 +5,7 @@ import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.NodeRestore;
 import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.archive.RestoreRecord;
+import io.understudy.backup.restore.HostRestore;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.DataDirectory;
@@ -66,8 +67,9 @@ final class RestoreClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (ArchiveReader reader = archive.open(console)) {
-            DatabaseRecovery.requireSameMajor(reader.manifest());
+        try (ArchiveOptions source = archive;
+                ArchiveReader reader = source.open(console, any -> true)) {
+            ClusterBackupCommands.requireSameMajor(reader.manifest());
             if (!completeJoinedNode(reader)) {
                 restore(reader);
             }
@@ -84,31 +86,32 @@ final class RestoreClusterCommand implements Callable<Integer> {
         NodeRestore.Target target = target(host);
         NodeConfiguration self = NodeFile.read(host.properties()).orThrow();
         boolean demo = self.clusterName().equals("demo") && !target.nodeFile().endsWith(NODE_FILE);
+        HostRestore stores = stores(plan, self, target.data());
         if (!awaitsMembers(target, plan.manifest())) {
-            try (DatabaseRecovery postgres = postgres(self, target.data())) {
-                NodeRestore restore = nodeRestore(target, postgres);
-                restore.requireEmpty();
-                checks.requireOldNodesDown();
-                checks.requireDirectAddress(host);
-                ClusterBackupCommands.describe(console, plan.manifest());
-                if (!demo || Files.exists(target.nodeFile().resolveSibling("share"))) {
-                    // The demo creates its share when it starts.
-                    RestoredHost.prepareArbiter(console, self);
-                }
-                List<Path> created = missing(target.data());
-                DataDirectory locked = DataDirectory.open(target.data(), self.name(), console);
-                try (locked) {
-                    // The node writes them again; a failed restore must not leave its name here.
-                    Files.delete(target.data().resolve("node-name"));
-                    Files.delete(locked.tokenFile());
-                    restore.restore(reader, plan, host, Clock.systemDefaultZone());
-                    postgres.sync(target.data());
-                } catch (IOException | RuntimeException e) {
-                    removeUnused(target.data(), created, e);
-                    throw e;
-                }
+            NodeRestore restore = new NodeRestore(target, stores);
+            restore.requireEmpty();
+            checks.requireOldNodesDown();
+            checks.requireDirectAddress(host);
+            ClusterBackupCommands.describe(console, plan.manifest());
+            archive.describe(console, plan.manifest().databases());
+            if (!demo || Files.exists(target.nodeFile().resolveSibling("share"))) {
+                // The demo creates its share when it starts.
+                RestoredHost.prepareArbiter(console, self);
+            }
+            List<Path> created = missing(target.data());
+            DataDirectory locked = DataDirectory.open(target.data(), self.name(), console);
+            try (locked) {
+                // The node writes them again; a failed restore must not leave its name here.
+                Files.delete(target.data().resolve("node-name"));
+                Files.delete(locked.tokenFile());
+                restore.restore(reader, plan, host, Clock.systemDefaultZone());
+                DurableFile.syncFileSystem(target.data());
+            } catch (IOException | RuntimeException e) {
+                removeUnused(target.data(), created, e);
+                throw e;
             }
         }
+        stores.loadDumps(target.data());
         console.say("archive.restored", host.name(), target.nodeFile(), target.data());
         checks.printAdvice();
         if (demo) {
@@ -175,32 +178,37 @@ final class RestoreClusterCommand implements Callable<Integer> {
             return false;
         }
         if (!awaiting.get().archive().equals(reader.manifest().id())) {
-            throw console.failure(ExitCode.FAILED, "archive.other", archive.file());
+            throw console.failure(ExitCode.FAILED, "archive.other", archive.shown());
         }
         DataDirectory locked = DataDirectory.open(setup.data(), setup.node().name(), console);
-        try (locked;
-                DatabaseRecovery postgres = postgres(setup.node(), setup.data())) {
-            nodeRestore(
+        try (locked) {
+            HostRestore stores =
+                    stores(
+                            new RestorePlan(reader.manifest(), map, settings),
+                            setup.node(),
+                            setup.data());
+            new NodeRestore(
                             new NodeRestore.Target(setup.file(), setup.secret(), setup.data()),
-                            postgres)
+                            stores)
                     .restoreDatabases(reader, awaiting.get());
+            stores.loadDumps(setup.data());
         }
         console.say("archive.restored", setup.node().name(), setup.file(), setup.data());
         new RestoredHost(console, setup.file()).start(!noStart);
         return true;
     }
 
-    private DatabaseRecovery postgres(NodeConfiguration self, Path into) {
-        return new DatabaseRecovery(
-                console, self.postgresqlDirectory().map(Path::of), into.resolve("cache"));
-    }
-
-    private static NodeRestore nodeRestore(NodeRestore.Target target, DatabaseRecovery postgres) {
-        return new NodeRestore(
-                target,
-                (database, unpacked) -> {
-                    postgres.recover(database, target.data(), unpacked, Optional.empty());
-                    postgres.sync(unpacked);
-                });
+    private HostRestore stores(RestorePlan plan, NodeConfiguration self, Path into) {
+        return new HostRestore(
+                plan,
+                self.name(),
+                ClusterBackupCommands.restoreOptions(
+                        console,
+                        plan.manifest(),
+                        self.postgresqlDirectory(),
+                        into.resolve("cache")),
+                archive.logs(),
+                Clock.systemUTC(),
+                note -> console.out().println(note.in(console.messages().locale())));
     }
 }

@@ -1,8 +1,11 @@
 package io.understudy.cli.backup;
 
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.RestorePlan;
+import io.understudy.backup.archive.Store;
 import io.understudy.cli.Console;
-import io.understudy.storage.postgresql.tools.ClientTools;
-import io.understudy.storage.postgresql.tools.DatabaseLogin;
+import java.io.IOException;
+import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,13 +21,19 @@ final class RestoreDatabaseCommand extends DatabaseCommand {
     }
 
     @Override
-    int port() {
-        return port;
-    }
-
-    @Override
-    void use(TemporaryDatabase server, DatabaseLogin login) throws InterruptedException {
-        console.say("archive.serving", ClientTools.connectCommand(login, server.passwordFile()));
-        server.awaitEnd();
+    void use(ArchiveReader reader, RestorePlan plan, Store store)
+            throws IOException, InterruptedException {
+        serve(
+                reader,
+                plan,
+                store,
+                port,
+                (database, login) -> {
+                    console.say("archive.serving", login.command());
+                    boolean ended = false;
+                    while (!ended) {
+                        ended = database.awaitEnd(Duration.ofHours(1));
+                    }
+                });
     }
 }

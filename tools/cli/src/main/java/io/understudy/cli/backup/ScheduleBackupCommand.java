@@ -8,6 +8,7 @@ import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -35,6 +36,36 @@ final class ScheduleBackupCommand extends RemoteCommand {
             descriptionKey = "archive.option.passphrase")
     private Path passphraseFile;
 
+    @Option(names = "--off-site", paramLabel = "REMOTE", descriptionKey = "archive.option.off-site")
+    private String offSite;
+
+    @Option(
+            names = "--rclone-config",
+            paramLabel = "FILE",
+            descriptionKey = "archive.option.rclone")
+    private Path rcloneConfig;
+
+    @Option(
+            names = "--off-site-keep",
+            paramLabel = "N",
+            descriptionKey = "archive.option.off-site-keep")
+    private Integer offSiteKeep;
+
+    @Option(
+            names = "--point-in-time",
+            negatable = true,
+            descriptionKey = "archive.option.point-in-time")
+    private Boolean pointInTime;
+
+    @Option(names = "--exclude", paramLabel = "NAME", descriptionKey = "archive.option.exclude")
+    private List<String> exclude;
+
+    @Option(names = "--drill", paramLabel = "WHEN", descriptionKey = "archive.option.drill")
+    private String drill;
+
+    @Option(names = "--compare", paramLabel = "WHEN", descriptionKey = "archive.option.compare")
+    private String compare;
+
     ScheduleBackupCommand(Console console) {
         super(console);
     }
@@ -45,24 +76,45 @@ final class ScheduleBackupCommand extends RemoteCommand {
         change.put("schedule", when);
         change.put("directory", directory);
         change.put("keep", keep);
+        change.put("offSite", offSite);
+        change.put("offSiteKeep", offSiteKeep);
+        change.put("pointInTime", pointInTime);
+        change.put("exclude", List.of("none").equals(exclude) ? List.of() : exclude);
+        change.put("drill", drill);
+        change.put("compare", compare);
+        if (rcloneConfig != null || (offSite != null && !offSite.equals("off"))) {
+            change.put("rcloneConfig", ClusterBackupCommands.rcloneConfig(console, rcloneConfig));
+        }
         if (passphraseFile != null) {
             change.put(
                     "passphrase",
                     ClusterBackupCommands.passphrase(console, passphraseFile).reveal());
         }
         change.values().removeIf(Objects::isNull);
-        NodeClient client = node.client(console);
+        NodeClient client = node.client(console).waiting(ClusterBackupCommands.START_LIMIT);
         JsonNode answer = change.isEmpty() ? client.get(PATH) : client.change("PUT", PATH, change);
         BackupSchedule schedule = client.as(answer, BackupSchedule.class);
-        tell(
-                answer,
-                () ->
-                        console.say(
-                                "archive.schedule",
-                                schedule.schedule(),
-                                schedule.directory(),
-                                schedule.keep(),
-                                Objects.requireNonNullElse(schedule.nextRun(), "-")));
+        tell(answer, () -> print(schedule));
         return ExitCode.DONE;
+    }
+
+    private void print(BackupSchedule schedule) {
+        console.say(
+                "archive.schedule",
+                schedule.schedule(),
+                schedule.directory(),
+                schedule.keep(),
+                Objects.requireNonNullElse(schedule.nextRun(), "-"));
+        // A node of an earlier release has no further settings.
+        if (schedule.offSite() != null) {
+            console.say(
+                    "archive.options",
+                    schedule.offSite(),
+                    schedule.offSiteKeep(),
+                    schedule.pointInTime() ? "on" : "off",
+                    schedule.drill(),
+                    schedule.compare(),
+                    schedule.exclude().isEmpty() ? "-" : String.join(", ", schedule.exclude()));
+        }
     }
 }

@@ -23,12 +23,14 @@ final class VerifyBackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ArchiveReader reader = archive.open(console)) {
+        try (ArchiveOptions source = archive;
+                ArchiveReader reader = source.open(console, any -> true)) {
             reader.verify();
             RestorePlan.check(reader.manifest());
             ClusterBackupCommands.describe(console, reader.manifest());
             boolean complete = reader.manifest().warnings().isEmpty();
-            console.say(complete ? "archive.verified" : "archive.verified-partial", archive.file());
+            console.say(
+                    complete ? "archive.verified" : "archive.verified-partial", archive.shown());
         } catch (IOException e) {
             throw archive.failure(console, e);
         }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param copies as the node sees them that is to restore
  * @param sets what that node keeps, newest first
  */
-record RestorePlan(Console console, CopiesView copies, List<CopySetView> sets) {
+public record RestorePlan(Console console, CopiesView copies, List<CopySetView> sets) {
 
     private static final int WIDTH = 80;
 

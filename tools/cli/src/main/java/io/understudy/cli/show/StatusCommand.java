@@ -8,7 +8,6 @@ import io.understudy.cli.text.Columns;
 import io.understudy.core.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -34,18 +33,42 @@ public final class StatusCommand extends WatchedCommand {
                 new ArrayList<>(
                         StatusScreen.lines(
                                 client.as(answer, ClusterView.class), console, services));
-        backupWarning(client).ifPresent(lines::add);
+        lines.addAll(backupLines(client));
         return lines;
     }
 
-    private static Optional<String> backupWarning(NodeClient client) {
+    private List<String> backupLines(NodeClient client) {
+        JsonNode backup;
         try {
-            JsonNode backup = client.staying().get("/api/v1/cluster-backup");
-            return Optional.of(backup)
-                    .filter(state -> state.path("state").asText().matches("NONE|OLD|FAILED"))
-                    .map(state -> Columns.printable(state.path("message").asText()));
+            backup = client.staying().get("/api/v1/cluster-backup");
         } catch (Failure earlierRelease) {
-            return Optional.empty();
+            return List.of();
         }
+        List<String> lines = new ArrayList<>();
+        if (backup.path("state").asText().matches("NONE|OLD|FAILED")) {
+            lines.add(backup.path("message").asText());
+        }
+        for (JsonNode store : backup.path("stores")) {
+            if (store.hasNonNull("gap") && backup.hasNonNull("lastSuccess")) {
+                lines.add(store.path("gap").asText());
+            }
+            JsonNode window = store.path("windows").path(store.path("windows").size() - 1);
+            if (window.isObject()) {
+                lines.add(
+                        console.messages()
+                                .text(
+                                        "archive.window",
+                                        store.path("instance").asText()
+                                                + "/"
+                                                + store.path("name").asText(),
+                                        window.path("from").asText(),
+                                        window.path("to").asText()));
+            }
+            if (store.at("/contentCheck/result").asText().equals("DIFFERENT")) {
+                lines.add(store.at("/contentCheck/message").asText());
+            }
+        }
+        backup.path("problems").forEach(problem -> lines.add(problem.asText()));
+        return lines.stream().map(Columns::printable).toList();
     }
 }

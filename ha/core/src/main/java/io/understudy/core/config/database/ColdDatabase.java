@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param transfer whether backups are sent to the standby ("transfer to standby")
  * @param restore whether the standby restores them ("restore")
  * @param check a command that decides whether a restore drill passed; may be empty
+ * @param commands present for {@link Engine#COMMAND} only
  */
 public record ColdDatabase(
         String name,
@@ -33,11 +34,40 @@ public record ColdDatabase(
         boolean backup,
         boolean transfer,
         boolean restore,
-        List<String> check) {
-
+        List<String> check,
+        Optional<Commands> commands) {
     public ColdDatabase {
         check = List.copyOf(check);
     }
+
+    /** Creates a database of an engine that Understudy knows. */
+    public ColdDatabase(
+            String name,
+            Engine engine,
+            String host,
+            int port,
+            String user,
+            Optional<String> passwordFile,
+            boolean backup,
+            boolean transfer,
+            boolean restore,
+            List<String> check) {
+        this(
+                name,
+                engine,
+                host,
+                port,
+                user,
+                passwordFile,
+                backup,
+                transfer,
+                restore,
+                check,
+                Optional.empty());
+    }
+
+    /** The site's commands for {@link Engine#COMMAND}, each a program and its arguments. */
+    public record Commands(List<String> backup, List<String> restore, List<String> verify) {}
 
     /**
      * Returns where a restore unpacks the backup, relative to the data directory; empty if it
@@ -57,6 +87,10 @@ public record ColdDatabase(
         POSTGRESQL(5432, null),
         /** MariaDB, with the host's own client programs. */
         MARIADB(3306, null),
+        /** MySQL, with the host's own client programs. */
+        MYSQL(3306, null),
+        /** Any engine, by the site's commands. The host is the directory for their files. */
+        COMMAND(0, null),
         /** An H2 file, which only the service's process opens. */
         H2(0, null),
         /** Understudy's own configuration and events. */
@@ -70,6 +104,16 @@ public record ColdDatabase(
         Engine(int usualPort, String shelf) {
             this.usualPort = usualPort;
             this.shelf = shelf;
+        }
+
+        /** Returns whether it is MariaDB or MySQL. */
+        public boolean isMySqlFamily() {
+            return this == MARIADB || this == MYSQL;
+        }
+
+        /** Returns whether the host of such a database is a directory. */
+        public boolean hasDirectory() {
+            return this == H2 || this == COMMAND;
         }
 
         /** Returns the default TCP port; 0 if there is none. */

@@ -43,7 +43,9 @@ public record DatabaseConfiguration(
         /** PostgreSQL, managed by Understudy (embedded binaries or the host's). */
         POSTGRESQL,
         /** The host's MariaDB, adopted. */
-        MARIADB
+        MARIADB,
+        /** MySQL; always adopted. */
+        MYSQL
     }
 
     /** The replication mode. */

@@ -12,6 +12,9 @@ import java.util.List;
  */
 public record DirectoryConfiguration(String path, Duration maxLag, List<ExcludePattern> exclude) {
 
+    /** Precedes the path where a directory is listed beside databases; none has such a name. */
+    public static final String STORE_PREFIX = "files:";
+
     /** Returns whether the two are the same directory, or one contains the other. */
     public boolean overlaps(DirectoryConfiguration other) {
         String own = path + "/";

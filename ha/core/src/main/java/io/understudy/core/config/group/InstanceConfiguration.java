@@ -13,6 +13,7 @@ import io.understudy.core.node.NodeName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An instance: the services, databases and addresses that fail over together.
@@ -153,5 +154,15 @@ public record InstanceConfiguration(
     /** Returns whether {@code node} is one of the pair. */
     public boolean concerns(NodeName node) {
         return node.equals(home) || node.equals(backup);
+    }
+
+    /**
+     * Returns the names of the replicated databases, and {@code files:} with each replicated path.
+     */
+    public List<String> replicatedStores() {
+        return Stream.concat(
+                        databases.stream().map(DatabaseConfiguration::name),
+                        files.stream().map(one -> DirectoryConfiguration.STORE_PREFIX + one.path()))
+                .toList();
     }
 }

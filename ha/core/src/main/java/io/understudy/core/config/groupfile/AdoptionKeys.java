@@ -1,7 +1,6 @@
 package io.understudy.core.config.groupfile;
 
 import io.understudy.core.config.database.Adoption;
-import io.understudy.core.config.database.ColdDatabase.Engine;
 import io.understudy.core.config.groupfile.Databases.Entry;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
@@ -54,10 +53,10 @@ final class AdoptionKeys {
 
     /** Checks the keys of a replicated database against each other. */
     static void check(Section section, Entry database) {
-        boolean mariadb = database.engine() == Engine.MARIADB;
+
         if (!section.has(ADOPT)) {
             boolean details = section.has("unit") || PATHS.stream().anyMatch(section::has);
-            if (details || mariadb) {
+            if (details || database.engine().isMySqlFamily()) {
                 section.report(ADOPT, Phrase.of("missing"), Phrase.of("adopt.missing"));
             }
             return;

@@ -2,8 +2,8 @@ package io.understudy.core.config.groupfile;
 
 import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
-import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.ColdDatabase.Engine;
+import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopiedName;
 import io.understudy.core.config.groupfile.Databases.Entry;
 import io.understudy.core.config.parse.ConfigSyntax;
@@ -61,7 +61,7 @@ final class ColdDatabaseKeys {
                     Phrase.of("no-meaning-with", "engine: " + ConfigSyntax.of(engine)),
                     Phrase.of("remove"));
         }
-        boolean file = engine == Engine.H2;
+        boolean file = engine.hasDirectory();
         boolean own = engine == Engine.UNDERSTUDY;
         return new ColdDatabase(
                 name,
@@ -71,7 +71,7 @@ final class ColdDatabaseKeys {
                         ? 0
                         : keys.or("port", DatabaseKeys.PORT, engine.usualPort(), of(c -> c.port()))
                                 .describe("5432 or 3306", "where the engine listens"),
-                own ? "" : user(keys, file),
+                own ? "" : user(keys, engine),
                 own
                         ? Optional.empty()
                         : keys.optional(
@@ -87,14 +87,17 @@ final class ColdDatabaseKeys {
                 keys.or("restore", ValueType.FLAG, true, of(c -> c.restore()))
                         .describe("let the standby restore the backups it receives"),
                 keys.rare("check", ValueType.COMMAND, List.of(), of(c -> c.check()))
-                        .describe("decides whether a restore drill passes"));
+                        .describe("decides whether a restore drill passes"),
+                engine == Engine.COMMAND ? Optional.of(commands(keys)) : Optional.empty());
     }
 
     private static List<String> meaningless(Engine engine) {
         return switch (engine) {
-            case H2 -> List.of("host", "port");
-            case UNDERSTUDY -> List.of("host", "directory", "port", "user", "password-file");
-            case POSTGRESQL, MARIADB, REPLICATED -> List.of("directory");
+            case H2 -> List.of("host", "port", "commands");
+            case COMMAND -> List.of("host", "port", "password-file", "check");
+            case UNDERSTUDY ->
+                    List.of("host", "directory", "port", "user", "password-file", "commands");
+            case POSTGRESQL, MARIADB, MYSQL, REPLICATED -> List.of("directory", "commands");
         };
     }
 
@@ -104,7 +107,7 @@ final class ColdDatabaseKeys {
 
     private static String directory(Keys<Entry> keys) {
         return keys.required("directory", ValueType.PATH, "/srv/data", of(c -> c.host()))
-                .describe("the directory of an H2 database, instead of `host`");
+                .describe("instead of `host`: holds an H2 database, or the files of `commands`");
     }
 
     private String host(Keys<Entry> keys) {
@@ -112,11 +115,50 @@ final class ColdDatabaseKeys {
                 .describe("the database server, local to each node");
     }
 
-    private static String user(Keys<Entry> keys, boolean file) {
-        return (file
+    private static String user(Keys<Entry> keys, Engine engine) {
+        if (engine == Engine.COMMAND) {
+            return keys.rare("user", USER, "", of(c -> c.user()))
+                    .describe("the node's", "the system account that runs `commands`");
+        }
+        return (engine == Engine.H2
                         ? keys.or("user", USER, "sa", of(c -> c.user()))
                         : keys.required("user", USER, "copier", of(c -> c.user())))
                 .describe("- (H2: sa)", "[the account](../cold-standby.md#accounts) for backups");
+    }
+
+    private static ColdDatabase.Commands commands(Keys<Entry> keys) {
+        List<String> example = List.of("/usr/local/bin/program");
+        ValueType<ColdDatabase.Commands> type =
+                ValueType.section(
+                        "`backup`, `restore` and `verify`",
+                        each ->
+                                new ColdDatabase.Commands(
+                                        each.required(
+                                                        "backup",
+                                                        ValueType.COMMAND,
+                                                        example,
+                                                        c -> c.backup())
+                                                .describe("writes the backup file"),
+                                        each.required(
+                                                        "restore",
+                                                        ValueType.COMMAND,
+                                                        example,
+                                                        c -> c.restore())
+                                                .describe(
+                                                        "replaces the database by the backup file"),
+                                        each.required(
+                                                        "verify",
+                                                        ValueType.COMMAND,
+                                                        example,
+                                                        c -> c.verify())
+                                                .describe("checks the backup file")),
+                        (section, commands) -> {});
+        return keys.required(
+                        "commands",
+                        type,
+                        new ColdDatabase.Commands(example, example, example),
+                        of(c -> c.commands().orElseThrow()))
+                .describe("with `engine: command`: [the site's commands](../other-engines.md)");
     }
 
     /**
@@ -153,7 +195,7 @@ final class ColdDatabaseKeys {
     private static void checkLength(Section section, String name, Engine engine) {
         int characters = name.codePointCount(0, name.length());
         int bytes = CopiedName.bytes(name);
-        int most = (engine == Engine.MARIADB ? 64 : 63) - LONGEST_SUFFIX;
+        int most = (engine.isMySqlFamily() ? 64 : 63) - LONGEST_SUFFIX;
         Phrase mend = Phrase.of("use-for-restore", most, "NAME" + SUFFIXES.get(0));
         if (engine == Engine.POSTGRESQL && bytes > most) {
             section.report(
@@ -164,7 +206,7 @@ final class ColdDatabaseKeys {
                     mend);
         } else if (engine != Engine.UNDERSTUDY && characters > most) {
             section.report("name", Phrase.of("has-characters", characters), mend);
-        } else if (engine == Engine.MARIADB
+        } else if (engine.isMySqlFamily()
                 && CopiedName.bytesAsDirectory(name) > LONGEST_FILE - LONGEST_SUFFIX) {
             section.report(
                     "name",
@@ -195,8 +237,13 @@ final class ColdDatabaseKeys {
         return switch (database.engine()) {
             case UNDERSTUDY -> "understudy " + database.name();
             case REPLICATED -> "replicated " + database.port();
-            case H2 -> "h2 " + database.host() + "/" + database.name();
-            case POSTGRESQL, MARIADB -> {
+            case H2, COMMAND ->
+                    ConfigSyntax.of(database.engine())
+                            + " "
+                            + database.host()
+                            + "/"
+                            + database.name();
+            case POSTGRESQL, MARIADB, MYSQL -> {
                 String host = own ? LOOPBACK : database.host();
                 yield host + ":" + database.port() + "/" + database.name();
             }

@@ -1,12 +1,12 @@
 package io.understudy.core.config.groupfile;
 
 import io.understudy.core.config.database.Adoption;
-import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.ColdDatabase.Engine;
+import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopiedName;
-import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Protection;
 import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseSettings;
 import io.understudy.core.config.groupfile.Databases.Entry;
 import io.understudy.core.config.parse.ConfigSyntax;
@@ -54,7 +54,7 @@ final class DatabaseKeys {
         Engine engine =
                 keys.required("engine", ENGINE, Engine.POSTGRESQL, d -> d.engine())
                         .describe(
-                                "`mariadb` needs `adopt` or `protection: cold`; `h2` and `understudy` are always cold");
+                                "`mariadb` and `mysql` need `adopt` or `protection: cold`; `h2`, `command` and `understudy` are always cold");
         Kept kept =
                 keys.or(
                                 "protection",
@@ -85,8 +85,7 @@ final class DatabaseKeys {
                                 d -> d.run().filter(waits).map(r -> r.withoutStandby()))
                         .describe("continue", "`wait`: no commit without the standby")
                         .orElse(WithoutStandby.CONTINUE);
-        boolean mariadb = engine == Engine.MARIADB;
-        int usualPort = (mariadb ? Engine.MARIADB : Engine.POSTGRESQL).usualPort();
+        int usualPort = (engine.isMySqlFamily() ? Engine.MARIADB : Engine.POSTGRESQL).usualPort();
         int port =
                 keys.or("port", PORT, usualPort, d -> d.run().get().port())
                         .describe("where it listens, on both nodes");
@@ -98,8 +97,8 @@ final class DatabaseKeys {
                         .describe("whether it is also backed up on a schedule");
         Optional<Adoption> adoption = AdoptionKeys.read(keys);
         DatabaseConfiguration.Engine server =
-                mariadb
-                        ? DatabaseConfiguration.Engine.MARIADB
+                engine.isMySqlFamily()
+                        ? DatabaseConfiguration.Engine.valueOf(engine.name())
                         : DatabaseConfiguration.Engine.POSTGRESQL;
         return new Entry(
                 name,
@@ -130,7 +129,7 @@ final class DatabaseKeys {
         if (run) {
             AdoptionKeys.check(section, database);
         }
-        if (run && database.engine() != Engine.POSTGRESQL && database.engine() != Engine.MARIADB) {
+        if (run && database.engine() != Engine.POSTGRESQL && !database.engine().isMySqlFamily()) {
             section.report(
                     "engine",
                     Phrase.of("copied-not-run", ConfigSyntax.of(database.engine())),
@@ -166,9 +165,9 @@ final class DatabaseKeys {
         Set<String> own =
                 switch (engine) {
                     case POSTGRESQL -> Set.of("postgres", "template0", "template1");
-                    case MARIADB ->
+                    case MARIADB, MYSQL ->
                             Set.of("mysql", "information_schema", "performance_schema", "sys");
-                    case H2, UNDERSTUDY, REPLICATED -> Set.of();
+                    case H2, COMMAND, UNDERSTUDY, REPLICATED -> Set.of();
                 };
         // PostgreSQL names are case-sensitive.
         boolean exact = engine == Engine.POSTGRESQL;
@@ -181,7 +180,9 @@ final class DatabaseKeys {
     private enum Written {
         POSTGRESQL,
         MARIADB,
+        MYSQL,
         H2,
+        COMMAND,
         UNDERSTUDY
     }
 

@@ -2,8 +2,8 @@ package io.understudy.core.config.groupfile;
 
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopyPlan;
-import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.files.DirectoryKeys;
 import io.understudy.core.config.group.GroupConfiguration.Assignment;
@@ -124,7 +124,7 @@ final class InstanceKeys {
         }
         if (databases.run().stream().anyMatch(d -> d.withoutStandby() == WithoutStandby.WAIT)
                 && databases.run().stream()
-                        .anyMatch(d -> d.engine() == DatabaseConfiguration.Engine.MARIADB)) {
+                        .anyMatch(d -> d.engine() != DatabaseConfiguration.Engine.POSTGRESQL)) {
             // Waiting commits block the backup lock, so a standby could never be rebuilt.
             keys.refuse(
                     "databases",

@@ -53,12 +53,15 @@ class AdoptionKeysTest {
             textBlock =
                     """
                     engine: mariadb                                          | add the server's data directory
+                    engine: mysql                                            | add the server's data directory
+                    engine: command, protection: cold, directory: /srv/db    | commands is missing
+                    engine: command, protection: cold, directory: /srv/db, commands: {backup: [a], restore: [b]} | verify is missing
                     engine: postgresql, programs: /opt/db/bin                | add the server's data directory
                     engine: mariadb, adopt: mysql                            | write an absolute path
                     engine: mariadb, adopt: /data                            | write an absolute path
                     engine: mariadb, adopt: /srv/db, unit: ../db.service     | the unit's full name
                     engine: mariadb, adopt: /srv/db, withoutStandby: wait    | cannot be rebuilt
-                    engine: postgresql, adopt: /srv/db, copies: true         | keep your own backup job
+                    engine: postgresql, adopt: /srv/db, copies: true         | cluster-backup schedule
                     engine: postgresql, adopt: /srv/db, settings: {work_mem: 8MB} | own configuration files
                     """)
     void aWrongEntryIsRefusedWithANextStep(String keys, String words) throws IOException {

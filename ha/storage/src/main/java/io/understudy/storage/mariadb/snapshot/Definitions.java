@@ -34,7 +34,7 @@ final class Definitions {
                     + " time_zone VARBINARY(100), text LONGBLOB) ENGINE=InnoDB";
 
     private static final String SCHEMA =
-            "SELECT default_character_set_name, default_collation_name, schema_comment"
+            "SELECT default_character_set_name, default_collation_name, /*M! schema_comment, */ ''"
                     + " FROM information_schema.schemata WHERE schema_name = ?";
 
     private static final System.Logger LOG = System.getLogger(Definitions.class.getName());
@@ -48,8 +48,8 @@ final class Definitions {
         for (List<String> row : rows(session, SCHEMA, database)) {
             String comment = row.get(2).replace("\\", "\\\\").replace("'", "''");
             String text =
-                    "ALTER DATABASE CHARACTER SET %s COLLATE %s COMMENT '%s'"
-                            .formatted(row.get(0), row.get(1), comment);
+                    "ALTER DATABASE CHARACTER SET %s COLLATE %s".formatted(row.get(0), row.get(1))
+                            + (MariaSessions.isMySql(session) ? "" : " COMMENT '" + comment + "'");
             all.add(new Definition(Kind.DATABASE, "", "", row.get(1), "", text));
         }
         for (Kind kind : Kind.values()) {
@@ -188,7 +188,7 @@ final class Definitions {
                     one.kind().words(),
                     one.name(),
                     foreign);
-            execute(session, one.own().replacing());
+            replace(session, one.own());
         }
     }
 
@@ -211,7 +211,7 @@ final class Definitions {
     /** Makes one as its definer's; returns why it cannot be that, or nothing. */
     private static String tried(Connection session, Definition one) throws SQLException {
         try {
-            execute(session, one.replacing());
+            replace(session, one);
         } catch (SQLException e) {
             if (e.getErrorCode() != MariaTrouble.NEEDS_PRIVILEGE) {
                 throw e;
@@ -224,6 +224,20 @@ final class Definitions {
                 .map(row -> row.get(2))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** MySQL can replace only views in one statement. */
+    private static void replace(Connection session, Definition one) throws SQLException {
+        if (MariaSessions.isMySql(session)
+                && one.kind() != Kind.VIEW
+                && one.kind() != Kind.DATABASE) {
+            execute(
+                    session,
+                    "DROP " + one.kind().words() + " IF EXISTS " + quoted(one.name()),
+                    one.text());
+        } else {
+            execute(session, one.replacing());
+        }
     }
 
     private static Definition read(Connection session, Kind kind, String name) throws SQLException {

@@ -140,8 +140,9 @@ final class FittedScript extends FilterOutputStream {
         append(variable);
         // A value too large for this server would be NULL, with a warning only.
         String check =
-                "EXECUTE IMMEDIATE if(%s IS NULL,"
-                        + " 'SIGNAL SQLSTATE ''45000'' SET MYSQL_ERRNO = %d', 'DO 0');\n";
+                "SET @understudy = if(%s IS NULL,"
+                        + " 'SIGNAL SQLSTATE ''45000'' SET MYSQL_ERRNO = %d', 'DO 0');\n"
+                        + "PREPARE understudy FROM @understudy;\nEXECUTE understudy;\n";
         out.write(bytes(check.formatted(variable, MariaTrouble.TOO_LARGE)));
         size = text;
         for (byte one : bytes(variable)) {

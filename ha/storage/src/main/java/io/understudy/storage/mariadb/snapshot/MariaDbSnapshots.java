@@ -9,6 +9,7 @@ import io.understudy.core.copy.HostFacts;
 import io.understudy.os.process.ProgramSearch;
 import io.understudy.storage.snapshot.Access;
 import io.understudy.storage.snapshot.Beside;
+import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Dump;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
@@ -33,6 +34,7 @@ public final class MariaDbSnapshots implements Snapshots {
     private static final int LONGEST_NAME = 64;
 
     private final ProgramSearch places;
+    private final boolean mysql;
 
     /** Uses the client programs of this host. */
     public MariaDbSnapshots() {
@@ -41,11 +43,33 @@ public final class MariaDbSnapshots implements Snapshots {
 
     /** Uses the client programs found there. */
     public MariaDbSnapshots(ProgramSearch places) {
+        this(places, false);
+    }
+
+    private MariaDbSnapshots(ProgramSearch places, boolean mysql) {
         this.places = places;
+        this.mysql = mysql;
+    }
+
+    /** Returns the same for MySQL 8.4, with its own client programs. */
+    public static MariaDbSnapshots forMySql(ProgramSearch places) {
+        return new MariaDbSnapshots(places, true);
     }
 
     /** Returns a client program by the name it has now or had before MariaDB 10.5. */
     private Path program(String name, String older) throws EngineException {
+        if (mysql) {
+            // MariaDB, from version 10 on, installs its programs under these names too.
+            return ClientPrograms.installed(places, older)
+                    .filter(program -> program.major() < 10)
+                    .map(ClientPrograms.Installed::path)
+                    .findFirst()
+                    .orElseThrow(
+                            () ->
+                                    new EngineException(
+                                            Phrase.of("heard.copy-no-program", older),
+                                            Phrase.of("heard.do-package", "mysql-client")));
+        }
         return Stream.of(name, older)
                 .flatMap(one -> places.all(one).stream())
                 .findFirst()
@@ -183,7 +207,7 @@ public final class MariaDbSnapshots implements Snapshots {
                         "lower case table names", server.get(3));
         List<String> missing = MariaRights.missing(session, database);
         return new HostFacts.Engine(
-                "MariaDB",
+                MariaSessions.isMySql(session) ? "MySQL" : "MariaDB",
                 server.get(2).split("-")[0],
                 Long.parseLong(server.get(4)),
                 !found.isEmpty(),

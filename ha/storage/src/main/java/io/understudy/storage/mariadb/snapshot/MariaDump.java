@@ -27,6 +27,7 @@ final class MariaDump implements Dump {
     private static final Duration END = Duration.ofHours(1);
 
     private final Access access;
+    private final String name;
     private final Scratch scratch;
     private final ClientProgram program;
     private final DumpedRows rows;
@@ -49,6 +50,9 @@ final class MariaDump implements Dump {
                         Definitions.of(session, database),
                         lacks(session, database, history));
         List<String> options = new ArrayList<>();
+        if (MariaSessions.isMySql(session)) {
+            options.add("--set-gtid-purged=OFF");
+        }
         if (!whole) {
             options.add("--no-data");
         } else if (history.copied()) {
@@ -58,6 +62,7 @@ final class MariaDump implements Dump {
             options.add("--ignore-table=" + database + "." + view);
         }
         this.access = access;
+        this.name = mariadbDump.getFileName().toString();
         this.scratch = Scratch.in(access.scratch());
         try {
             List<String> arguments = arguments(MariaSessions.options(access, scratch));
@@ -69,7 +74,8 @@ final class MariaDump implements Dump {
             throw e;
         }
         this.rows = new DumpedRows(program.output());
-        byte[] after = (String.join(";\n", script) + ";\n").getBytes(StandardCharsets.UTF_8);
+        byte[] after =
+                (String.join(";\n", script) + ";\nCOMMIT;\n").getBytes(StandardCharsets.UTF_8);
         this.content = new SequenceInputStream(rows, new ByteArrayInputStream(after));
     }
 
@@ -113,11 +119,7 @@ final class MariaDump implements Dump {
         var complaint = program.finish(END);
         if (complaint.isPresent()) {
             throw MariaTrouble.of(
-                    access,
-                    "heard.copy-dumping",
-                    "mariadb-dump",
-                    access.database(),
-                    complaint.get());
+                    access, "heard.copy-dumping", name, access.database(), complaint.get());
         }
         return rows.counted();
     }

@@ -22,6 +22,7 @@ final class MariaLoad implements LoadingDump {
     private static final Duration END = Duration.ofHours(24);
 
     private final Access access;
+    private final String name;
     private final String target;
     private final Scratch scratch;
     private final ClientProgram program;
@@ -37,6 +38,7 @@ final class MariaLoad implements LoadingDump {
      */
     MariaLoad(Access access, String target, long packet, Path mariadb) throws EngineException {
         this.access = access;
+        this.name = mariadb.getFileName().toString();
         this.target = target;
         this.scratch = Scratch.in(access.scratch());
         try {
@@ -70,7 +72,7 @@ final class MariaLoad implements LoadingDump {
     public void finish() throws EngineException {
         Optional<String> complaint = program.finish(END);
         if (complaint.isPresent()) {
-            throw MariaTrouble.of(access, "heard.copy-loading", "mariadb", target, complaint.get());
+            throw MariaTrouble.of(access, "heard.copy-loading", name, target, complaint.get());
         }
         lacks = MariaSessions.in(access, this::define);
     }

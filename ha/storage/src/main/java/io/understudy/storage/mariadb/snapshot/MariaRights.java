@@ -48,7 +48,7 @@ record MariaRights(String account, Map<String, Map<String, Set<String>>> grants)
     private static final String NAME = "`(?:[^`]|``)*`";
     private static final Pattern GRANT =
             Pattern.compile(
-                    "GRANT ([A-Z ,]+) ON (\\*|" + NAME + ")\\.\\* TO (" + NAME + "[^ ]*|PUBLIC).*",
+                    "GRANT ([A-Z_ ,]+) ON (\\*|" + NAME + ")\\.\\* TO (" + NAME + "[^ ]*|PUBLIC).*",
                     Pattern.DOTALL);
 
     /**
@@ -68,7 +68,7 @@ record MariaRights(String account, Map<String, Map<String, Set<String>>> grants)
                                 : on.substring(1, on.length() - 1).replace("``", "`");
                 grants.computeIfAbsent(grant.group(3), grantee -> new LinkedHashMap<>())
                         .computeIfAbsent(pattern, any -> new HashSet<>())
-                        .addAll(Arrays.asList(grant.group(1).split(", ")));
+                        .addAll(Arrays.asList(grant.group(1).replace('_', ' ').split(", ?")));
             }
         }
         return new MariaRights(account, grants);
@@ -110,7 +110,9 @@ record MariaRights(String account, Map<String, Map<String, Set<String>>> grants)
                                 && (all.contains("CONNECTION ADMIN") || all.contains("SUPER"));
         return ends
                 ? List.of()
-                : List.of("GRANT PROCESS, CONNECTION ADMIN ON *.* TO " + account + ";");
+                : List.of(
+                        "GRANT PROCESS, CONNECTION%sADMIN ON *.* TO %s;"
+                                .formatted(MariaSessions.isMySql(session) ? "_" : " ", account));
     }
 
     private Set<String> everywhere() {
@@ -140,7 +142,13 @@ record MariaRights(String account, Map<String, Map<String, Set<String>>> grants)
                 "SELECT 1 FROM information_schema.routines WHERE routine_schema = ?"
                         + " AND routine_definition IS NULL LIMIT 1";
         if (!column(session, hidden, database).isEmpty()) {
-            missing.add("GRANT SELECT ON mysql.proc TO " + account + ";");
+            missing.add(
+                    "GRANT %s TO %s;"
+                            .formatted(
+                                    MariaSessions.isMySql(session)
+                                            ? "SHOW_ROUTINE ON *.*"
+                                            : "SELECT ON mysql.proc",
+                                    account));
         }
         return missing;
     }

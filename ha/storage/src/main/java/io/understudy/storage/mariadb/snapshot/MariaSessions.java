@@ -24,7 +24,12 @@ final class MariaSessions {
         properties.setProperty("connectTimeout", "60000");
         properties.setProperty("tcpKeepAlive", "true");
         // The server's own may quote names otherwise, or end what takes long.
-        properties.setProperty("sessionVariables", "sql_mode='',max_statement_time=0");
+        properties.setProperty("sessionVariables", "sql_mode=''");
+        properties.setProperty(
+                "initSql",
+                "SET /*M! max_statement_time = 0 */ /*!80000 max_execution_time = 0, information_schema_stats_expiry = 0 */");
+        // MySQL's default login needs it without TLS. The server is this node's own.
+        properties.setProperty("allowPublicKeyRetrieval", "true");
         String host = IpAddress.beforePort(access.host());
         try {
             // Not through DriverManager, which only knows drivers of certain class loaders.
@@ -33,6 +38,10 @@ final class MariaSessions {
         } catch (SQLException e) {
             throw MariaTrouble.of(access, e);
         }
+    }
+
+    static boolean isMySql(Connection session) throws SQLException {
+        return !session.getMetaData().getDatabaseProductVersion().contains("MariaDB");
     }
 
     /** Does work in such a session. */

@@ -71,6 +71,8 @@ final class MariaSwap {
      * @return whether it completed a way back
      */
     boolean settle() throws SQLException, EngineException {
+        // The server finishes the last command of a killed session, which holds this until then.
+        column(session, "SELECT get_lock(concat('understudy ', md5(?)), 60)", live);
         if (MariaTables.has(session, live, Definitions.TABLE)) {
             arrive();
             boolean back = exists(outgoing);
@@ -127,7 +129,7 @@ final class MariaSwap {
             }
         } else if (MariaTables.of(session, live).isEmpty()) {
             throw new EngineException(
-                    Phrase.of("heard.copy-neither", live, incoming, "MariaDB"),
+                    Phrase.of("heard.copy-neither", live, incoming, "MariaDB/MySQL"),
                     Phrase.of("heard.do-restore-first"));
         }
         drop(incoming);

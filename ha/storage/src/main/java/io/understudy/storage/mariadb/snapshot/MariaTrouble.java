@@ -79,7 +79,7 @@ final class MariaTrouble {
     }
 
     private static Phrase server(Access access) {
-        return Phrase.of("backup.server-at", "MariaDB", access.host(), access.port());
+        return Phrase.of("backup.server-at", "MariaDB/MySQL", access.host(), access.port());
     }
 
     /** Returns what the server does not grant at all; empty: it is something else. */
@@ -124,7 +124,7 @@ final class MariaTrouble {
             case 1217, REFERRED_TO -> Phrase.of("heard.do-grant-other", access.user());
             case UNKNOWN_TIME_ZONE -> Phrase.of("heard.do-time-zones");
             case 1021, 1114 -> Phrase.of("heard.do-free-disk");
-            default -> Phrase.of("heard.do-engine-log", "MariaDB");
+            default -> Phrase.of("heard.do-engine-log", "MariaDB/MySQL");
         };
     }
 

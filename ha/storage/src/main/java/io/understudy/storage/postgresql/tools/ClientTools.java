@@ -4,7 +4,6 @@ import io.understudy.core.database.PostgresRelease;
 import io.understudy.os.process.ProgramSearch;
 import io.understudy.storage.postgresql.PostgresPrograms;
 import io.understudy.storage.snapshot.ClientPrograms;
-import io.understudy.text.ShellWord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,17 +47,6 @@ public record ClientTools(Map<String, String> environment) {
                         "--no-owner",
                         "--no-privileges",
                         "--lock-wait-timeout=" + SqlDumpWriter.LOCK_TIMEOUT.toMillis()));
-    }
-
-    /** Returns the shell command with which a user connects. */
-    public static String connectCommand(DatabaseLogin login, Path passwordFile) {
-        return "PGPASSWORD=$(cat %s) psql -h %s -p %s -U %s %s"
-                .formatted(
-                        ShellWord.of(passwordFile),
-                        login.host(),
-                        login.port(),
-                        login.user(),
-                        login.database());
     }
 
     private Optional<ProcessBuilder> prepare(

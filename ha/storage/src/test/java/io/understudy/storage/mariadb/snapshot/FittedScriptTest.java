@@ -36,7 +36,7 @@ class FittedScriptTest {
             StringBuilder sent = new StringBuilder();
             for (String line : fitted.split("\n")) {
                 assertTrue(line.getBytes(StandardCharsets.UTF_8).length <= PACKET, line);
-                if (line.contains("'") && line.startsWith("SET")) {
+                if (line.contains("'") && line.startsWith("SET @understudy_")) {
                     sent.append(line, line.indexOf('\'') + 1, line.lastIndexOf('\''));
                 }
             }

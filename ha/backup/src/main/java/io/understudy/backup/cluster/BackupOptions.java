@@ -1,0 +1,100 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.backup.repository.RcloneRepository;
+import io.understudy.core.config.parse.Lookalikes;
+import io.understudy.core.config.parse.Problem;
+import io.understudy.core.time.Schedule;
+import io.understudy.text.Phrase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The settings of the cluster backups besides their time, directory and passphrase.
+ *
+ * @param offSite an rclone remote, or {@value #OFF}
+ * @param rcloneConfig encrypted; empty if there is none
+ * @param offSiteKeep null for the number of the directory; 0 to delete nothing
+ * @param exclude stores; null in a schedule of a release that backed up only bundled databases
+ */
+record BackupOptions(
+        String offSite,
+        String rcloneConfig,
+        Integer offSiteKeep,
+        boolean pointInTime,
+        List<String> exclude,
+        String drill,
+        String compare) {
+    static final String OFF = "off";
+    static final BackupOptions NONE = new BackupOptions(OFF, "", null, false, null, OFF, OFF);
+
+    private static final int MAX_CONFIG_CHARACTERS = 64 * 1024;
+
+    /**
+     * Applies a change whose secrets are already encrypted.
+     *
+     * @param wasOff whether there was no schedule, so that no archive grows unannounced
+     */
+    BackupOptions with(BackupScheduleChange change, boolean wasOff) {
+        String target = Objects.requireNonNullElse(change.offSite(), offSite).strip();
+        boolean logs = Objects.requireNonNullElse(change.pointInTime(), pointInTime);
+        List<String> left = change.exclude() != null ? change.exclude() : exclude;
+        return new BackupOptions(
+                target.isEmpty() ? OFF : target,
+                target.isEmpty() || target.equals(OFF)
+                        ? ""
+                        : Objects.requireNonNullElse(change.rcloneConfig(), rcloneConfig),
+                change.offSiteKeep() != null ? change.offSiteKeep() : offSiteKeep,
+                logs,
+                left == null && (wasOff || logs || !target.equals(OFF)) ? List.of() : left,
+                plain(change.drill(), drill),
+                plain(change.compare(), compare));
+    }
+
+    private static String plain(String typed, String stored) {
+        return Lookalikes.plain(Objects.requireNonNullElse(typed, stored)).strip();
+    }
+
+    boolean hasOffSite() {
+        return !offSite.equals(OFF);
+    }
+
+    List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        Map.of("drill", drill, "compare", compare)
+                .forEach(
+                        (field, times) ->
+                                Schedule.fault(times)
+                                        .ifPresent(
+                                                fault ->
+                                                        problems.add(
+                                                                new Problem(
+                                                                        field,
+                                                                        fault.problem(),
+                                                                        fault.mend()))));
+        if (hasOffSite() && !RcloneRepository.REMOTE.matcher(offSite).matches()) {
+            problems.add(
+                    new Problem(
+                            "offSite",
+                            Phrase.of("backup.not-a-remote"),
+                            Phrase.of("backup.write-remote")));
+        } else if (hasOffSite()
+                && (rcloneConfig.isEmpty() || rcloneConfig.length() > MAX_CONFIG_CHARACTERS)) {
+            problems.add(
+                    new Problem(
+                            "rcloneConfig",
+                            Phrase.of(rcloneConfig.isEmpty() ? "missing" : "backup.out-of-range"),
+                            Phrase.of("backup.give-rclone-config")));
+        }
+        if (offSiteKeep != null && (offSiteKeep < 0 || offSiteKeep > BackupPlan.MAX_KEEP)) {
+            problems.add(
+                    new Problem(
+                            "offSiteKeep",
+                            Phrase.of("backup.out-of-range"),
+                            Phrase.of("write-number", 0, BackupPlan.MAX_KEEP)));
+        }
+        return problems;
+    }
+}

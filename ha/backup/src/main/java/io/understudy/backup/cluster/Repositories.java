@@ -1,0 +1,257 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.repository.DirectoryRepository;
+import io.understudy.backup.repository.LogPiece;
+import io.understudy.backup.repository.RcloneRepository;
+import io.understudy.backup.repository.Repository;
+import io.understudy.backup.repository.RepositoryIndex;
+import io.understudy.cluster.peer.PeerEndpoint;
+import io.understudy.cluster.trouble.Trouble;
+import io.understudy.core.node.NodeName;
+import io.understudy.node.access.NodeAccess;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Opens the repository of a plan, tests it for both nodes, and remembers what it holds. */
+final class Repositories implements AutoCloseable {
+    private static final PeerEndpoint<Probe, Void> PROBE =
+            PeerEndpoint.nodeCall("/cluster-backup/probe", Probe.class, Void.class);
+
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(25);
+    private static final Duration LIST_EVERY = Duration.ofHours(1);
+    private static final Duration LIST_AGAIN = Duration.ofMinutes(1);
+
+    private final NodeAccess node;
+    private final BackupPlanRepository plans;
+    private final ExecutorService probes = Threads.shrinking("understudy-backup-probe", 2, 2);
+    private RcloneRepository remote;
+    private BackupOptions remoteOptions = BackupOptions.NONE;
+    private volatile RepositoryIndex index = RepositoryIndex.EMPTY;
+    private volatile Optional<Phrase> problem = Optional.empty();
+    private Object listedFor = "";
+    private long listedAt;
+
+    /** On the wire: a plan, and the file that its repository should have. */
+    record Probe(BackupPlan plan, String name) {}
+
+    Repositories(NodeAccess node, BackupPlanRepository plans) {
+        this.node = node;
+        this.plans = plans;
+        node.server()
+                .handle(
+                        PROBE,
+                        request -> {
+                            use(
+                                    request.body().plan(),
+                                    repository -> {
+                                        try (InputStream in =
+                                                repository.open(request.body().name())) {
+                                            if (in.read() < 0) {
+                                                throw new NoSuchFileException(
+                                                        request.body().name());
+                                            }
+                                        }
+                                    });
+                            return null;
+                        });
+    }
+
+    /** Returns where small files wait for their upload. */
+    Path scratch() {
+        return node.data().resolve("cluster-backup-scratch");
+    }
+
+    String prefix() {
+        return new ArchiveDirectory(node, plans.plan()).prefix();
+    }
+
+    /** Returns the off-site target, or else a directory that was chosen; empty without either. */
+    synchronized Optional<Repository> open() throws IOException {
+        BackupPlan plan = plans.plan();
+        BackupOptions options = plan.options();
+        if (!options.hasOffSite()) {
+            return plan.hasOwnDirectory()
+                    ? Optional.of(new DirectoryRepository(new ArchiveDirectory(node, plan).path()))
+                    : Optional.empty();
+        }
+        if (!options.offSite().equals(remoteOptions.offSite())
+                || !options.rcloneConfig().equals(remoteOptions.rcloneConfig())) {
+            RcloneRepository changed = remote(options);
+            closeRemote();
+            remote = changed;
+            remoteOptions = options;
+        }
+        return Optional.of(remote);
+    }
+
+    /** As {@link #open}; throws without one, or if a directory's share is gone. */
+    Repository require() throws IOException {
+        if (!plans.plan().options().hasOffSite()) {
+            new ArchiveDirectory(node, plans.plan()).requireUnchanged();
+        }
+        return open().orElseThrow(
+                        () ->
+                                new BackupException(
+                                        Phrase.of("backup.no-window"),
+                                        Phrase.of("backup.choose-time")));
+    }
+
+    private RcloneRepository remote(BackupOptions options) throws BackupException {
+        return new RcloneRepository(
+                options.offSite(),
+                plans.decrypt(options.rcloneConfig())
+                        .orElseThrow(
+                                () ->
+                                        new BackupException(
+                                                Phrase.of("heard.backup-passphrase-lost"),
+                                                Phrase.of("backup.check-off-site"))),
+                scratch());
+    }
+
+    private interface Use {
+        void of(Repository repository) throws IOException;
+    }
+
+    private void use(BackupPlan plan, Use use) throws IOException {
+        if (!plan.options().hasOffSite()) {
+            use.of(new DirectoryRepository(new ArchiveDirectory(node, plan).path()));
+            return;
+        }
+        try (RcloneRepository repository = remote(plan.options())) {
+            use.of(repository);
+        }
+    }
+
+    /** Writes a file into the repository of a new plan, and has each reachable node read it. */
+    void test(BackupPlan plan) throws IOException {
+        Future<?> test =
+                probes.submit(
+                        () -> {
+                            use(plan, repository -> test(plan, repository));
+                            return null;
+                        });
+        try {
+            test.get(PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : BackupException.of(e);
+        } catch (TimeoutException e) {
+            throw new PhrasedIOException("backup.no-answer-within", PROBE_LIMIT.toMillis());
+        } catch (InterruptedException e) {
+            throw BackupException.interrupted();
+        } finally {
+            test.cancel(true);
+        }
+    }
+
+    private void test(BackupPlan plan, Repository repository) throws IOException {
+        String name = "understudy-test-" + LogPiece.newId();
+        Path file =
+                Files.writeString(
+                        Files.createDirectories(scratch(), PrivateFiles.NEW_DIRECTORY)
+                                .resolve("test"),
+                        name);
+        repository.put(name, file, bytes -> {});
+        try {
+            for (Map.Entry<NodeName, Boolean> peer : new Peers(node).all().entrySet()) {
+                if (peer.getValue()) {
+                    ask(peer.getKey(), new Probe(plan, name));
+                }
+            }
+        } finally {
+            if (plan.offSiteKeep() > 0) {
+                repository.delete(List.of(name));
+            }
+        }
+    }
+
+    private void ask(NodeName peer, Probe probe) throws PhrasedIOException {
+        try {
+            node.client().ask(peer, PROBE, probe, PROBE_LIMIT);
+        } catch (IOException e) {
+            throw new PhrasedIOException("backup.peer-cannot-read", peer, Trouble.describe(e));
+        }
+    }
+
+    /** Returns this cluster's part of the repository, as last listed. */
+    RepositoryIndex index() {
+        return index;
+    }
+
+    /** Returns why the last listing failed. */
+    Optional<Phrase> problem() {
+        return problem;
+    }
+
+    /** Lists this cluster's part of the repository. */
+    RepositoryIndex list() throws IOException {
+        try {
+            RepositoryIndex found = require().index().only(prefix());
+            problem = Optional.empty();
+            return found;
+        } catch (IOException e) {
+            problem = Optional.of(BackupException.of(e).failure().whole());
+            throw e;
+        }
+    }
+
+    /**
+     * Lists the repository if that is due. For the thread that uploads logs.
+     *
+     * @param occasion when this changes, others may have written
+     */
+    void refresh(Object occasion) {
+        BackupPlan plan = plans.plan();
+        if (!plan.options().hasOffSite() && !plan.options().pointInTime()) {
+            index = RepositoryIndex.EMPTY;
+            problem = Optional.empty();
+            return;
+        }
+        Object now = List.of(plan, occasion);
+        long age = node.nanos().getAsLong() - listedAt;
+        if (!now.equals(listedFor)
+                || age > (problem.isPresent() ? LIST_AGAIN : LIST_EVERY).toNanos()) {
+            listedFor = now;
+            listedAt = node.nanos().getAsLong();
+            try {
+                index = list();
+            } catch (IOException e) {
+                System.getLogger(Repositories.class.getName())
+                        .log(System.Logger.Level.DEBUG, "the status shows it", e);
+            }
+        }
+    }
+
+    /** Notes an upload. For the thread that uploads logs. */
+    void added(LogPiece piece) {
+        index = index.with(piece);
+    }
+
+    private synchronized void closeRemote() {
+        if (remote != null) {
+            remote.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        probes.shutdownNow();
+        closeRemote();
+    }
+}

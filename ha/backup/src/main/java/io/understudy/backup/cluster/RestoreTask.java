@@ -1,0 +1,211 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.archive.Store;
+import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.LogPiece;
+import io.understudy.backup.repository.Repository;
+import io.understudy.backup.repository.RepositoryIndex;
+import io.understudy.backup.repository.RestorePoint;
+import io.understudy.backup.restore.RestoredDatabase;
+import io.understudy.backup.restore.SavedLog;
+import io.understudy.backup.run.Run;
+import io.understudy.backup.run.RunPart;
+import io.understudy.core.view.ClusterBackupView.BackupArchive;
+import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
+import io.understudy.node.face.RefusedException;
+import io.understudy.os.io.Streams;
+import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.text.Phrase;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The steps that restore databases beside the live ones: one to look at, or all for a drill. */
+public final class RestoreTask extends ClusterTask {
+    static final String RESTORED = ".restored";
+    static final String DRILL = ".drill";
+
+    private final Order order;
+    private final Passphrase passphrase;
+    private final RestoredDatabases kept;
+    private final Map<Store, RestoredDatabase> databases = new LinkedHashMap<>();
+    private RestorePoint point;
+
+    /**
+     * What to restore. It may travel to the active node.
+     *
+     * @param store null for a drill
+     * @param until null for the newest data
+     * @param archive null for the one that suits
+     */
+    record Order(Store store, Instant until, String archive, String passphrase, String by) {
+        @Override
+        public String toString() {
+            return "Order[" + store + "]";
+        }
+    }
+
+    RestoreTask(Context context, Run run, Order order, RestoredDatabases kept) {
+        super(context, run);
+        this.order = order;
+        this.passphrase = Passphrase.of(order.passphrase());
+        this.kept = kept;
+    }
+
+    private boolean isDrill() {
+        return order.store() == null;
+    }
+
+    /** Unpacks the databases from the archive, and fetches their log. */
+    public void fetch() throws IOException, RefusedException {
+        enterSilent(RunPart.Step.PREPARING);
+        if (!isDrill()) {
+            kept.discard(order.store());
+            context.logs().flush(order.store());
+        }
+        Map<String, BackupArchive> onNodes = new HashMap<>();
+        context.catalog()
+                .list(List.of())
+                .archives()
+                .forEach(archive -> onNodes.put(archive.name(), archive));
+        Optional<Repository> repository = context.repositories().open();
+        RepositoryIndex index = index(repository, onNodes);
+        point =
+                RestorePoint.choose(
+                        index,
+                        archive ->
+                                order.archive() == null
+                                        || archive.toString().equals(order.archive()),
+                        store -> isDrill() || store.equals(order.store()),
+                        Optional.ofNullable(order.until()));
+        String name = point.archive().toString();
+        part().set(name);
+        enter(
+                RunPart.Step.LOADING,
+                index.archives().get(point.archive())
+                        + point.logs().values().stream()
+                                .flatMap(List::stream)
+                                .mapToLong(LogPiece::bytes)
+                                .sum());
+        // A drill proves the copy that outlives the nodes.
+        boolean near = onNodes.containsKey(name) && (!isDrill() || repository.isEmpty());
+        InputStream source =
+                near
+                        ? context.catalog().open(onNodes.get(name))
+                        : repository.orElseThrow().open(name);
+        try (ArchiveReader reader =
+                new ArchiveReader(Streams.counted(source, this::advance), passphrase)) {
+            unpack(reader, repository.map(one -> new SavedLog(one, point, passphrase)));
+        }
+        for (RestoredDatabase database : databases.values()) {
+            database.fetchLog(this::advance);
+        }
+    }
+
+    /** An archive on a node can be restored as it is, even while the repository is away. */
+    private RepositoryIndex index(
+            Optional<Repository> repository, Map<String, BackupArchive> onNodes)
+            throws IOException {
+        boolean named = order.until() == null && onNodes.containsKey(order.archive());
+        RepositoryIndex stored =
+                repository.isEmpty() || named
+                        ? RepositoryIndex.EMPTY
+                        : context.repositories().list();
+        if (isDrill() && repository.isPresent()) {
+            return stored;
+        }
+        Map<ArchiveName, Long> archives = new HashMap<>(stored.archives());
+        onNodes.forEach(
+                (name, archive) ->
+                        archives.put(ArchiveName.parse(name).orElseThrow(), archive.bytes()));
+        // A named archive is restored as it is, unless a time is named too.
+        return new RepositoryIndex(
+                archives,
+                order.archive() != null && order.until() == null ? List.of() : stored.pieces(),
+                Map.of());
+    }
+
+    private void unpack(ArchiveReader reader, Optional<SavedLog> logs) throws IOException {
+        ArchiveReader.Visitor visitor =
+                new ArchiveReader.Visitor() {
+                    @Override
+                    public void store(Store store, InputStream content) throws IOException {
+                        Optional<DatabasePlace> place = kept.place(store);
+                        if (place.isPresent()) {
+                            kept.sweep(store);
+                            databases.put(
+                                    store,
+                                    new RestoredDatabase(
+                                                    place.get(),
+                                                    kept.options(isDrill() ? DRILL : RESTORED),
+                                                    logs)
+                                            .unpack(content));
+                        }
+                    }
+                };
+        if (isDrill()) {
+            reader.read(visitor);
+        } else if (reader.manifest().databases().contains(order.store())) {
+            reader.readOnly(order.store(), visitor);
+        } else {
+            throw new BackupException(
+                    Phrase.of("backup.not-in-archive", order.store(), point.archive()),
+                    Phrase.of("backup.see-list"));
+        }
+        run().stores(databases.keySet().stream().map(Store::toString).toList());
+    }
+
+    /** Has each engine replay its log. */
+    public void replay() throws IOException {
+        enterSilent(RunPart.Step.CHECKING);
+        for (RestoredDatabase database : databases.values()) {
+            database.replay();
+        }
+    }
+
+    /** Starts a server on the restored database, and leaves it to the operator. */
+    public void open() throws IOException {
+        RestoredDatabase database = databases.get(order.store());
+        Store store = order.store();
+        RestoredDatabaseView view =
+                new RestoredDatabaseView(
+                        run().id(),
+                        store.instance(),
+                        store.name(),
+                        node.node().name().value(),
+                        point.timeOf(store).toString(),
+                        database.directory().toString(),
+                        database.open(0).command());
+        kept.add(store, database, view);
+        databases.clear();
+        node.tell(
+                Optional.of(store.instanceName()),
+                "INFO",
+                "DATABASE_RESTORED_BESIDE",
+                Map.of("database", store.name(), "node", view.node(), "time", view.time()));
+    }
+
+    /** Reads every table of the restored databases, and deletes them. */
+    public void check() throws IOException {
+        enterSilent(RunPart.Step.DRILLING);
+        for (RestoredDatabase database : databases.values()) {
+            database.check();
+        }
+        discard();
+    }
+
+    @Override
+    void discard() throws IOException {
+        for (RestoredDatabase database : databases.values()) {
+            database.close();
+        }
+    }
+}

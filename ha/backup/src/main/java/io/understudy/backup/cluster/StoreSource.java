@@ -1,0 +1,172 @@
+package io.understudy.backup.cluster;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.Store;
+import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.source.ColdAccess;
+import io.understudy.cluster.peer.PeerEndpoint;
+import io.understudy.core.config.database.ColdDatabase;
+import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.config.group.InstanceConfiguration;
+import io.understudy.core.node.NodeName;
+import io.understudy.node.access.NodeAccess;
+import io.understudy.storage.directory.DirectoryBackup;
+import io.understudy.storage.registry.StorageEngines;
+import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.snapshot.Dump;
+import io.understudy.storage.snapshot.EngineException;
+import io.understudy.text.Phrase;
+import io.understudy.text.ShellWord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads each store on the node that serves it, for an archive that any node writes. */
+final class StoreSource {
+    private static final PeerEndpoint<Wanted, InputStream> DATABASE =
+            PeerEndpoint.stream("/cluster-backup/database", Wanted.class);
+    private static final PeerEndpoint<Store, String[]> UNCOPIED =
+            PeerEndpoint.nodeCall("/cluster-backup/uncopied", Store.class, String[].class);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    /** A base backup begins with a checkpoint, during which nothing is sent. */
+    private static final Duration DATABASE_TIMEOUT = Duration.ofMinutes(3);
+
+    private final NodeAccess node;
+    private final Stores stores;
+    private final LogShipper logs;
+
+    /**
+     * On the wire.
+     *
+     * @param archive the name of a scheduled archive; else null
+     */
+    record Wanted(String instance, String name, String archive) {}
+
+    StoreSource(NodeAccess node, LogShipper logs) {
+        this.node = node;
+        this.stores = new Stores(node);
+        this.logs = logs;
+        node.server().handleStream(DATABASE, (request, out) -> copyHere(request.body(), out));
+        node.server()
+                .handle(UNCOPIED, request -> uncopiedHere(request.body()).toArray(String[]::new));
+    }
+
+    NodeName active(Store store) throws BackupException {
+        return node.active(store.instanceName()).orElseThrow(() -> Stores.notServed(store));
+    }
+
+    /**
+     * Returns the tables that a backup leaves empty. Throws if the active node is of an earlier
+     * release.
+     */
+    List<String> uncopiedTables(Store store) throws IOException {
+        NodeName active = active(store);
+        return active.equals(node.node().name())
+                ? uncopiedHere(store)
+                : List.of(node.client().ask(active, UNCOPIED, store, TIMEOUT));
+    }
+
+    private List<String> uncopiedHere(Store store) throws IOException {
+        try {
+            return store.asReplicated(stores.instanceOf(store)).isPresent()
+                    ? backups(store).uncopiedTables()
+                    : List.of();
+        } catch (DatabaseException e) {
+            throw notCopied(store, e);
+        }
+    }
+
+    private BaseBackups backups(Store store) throws BackupException {
+        return node.baseBackups(store.instanceName(), store.name())
+                .orElseThrow(() -> Stores.notServed(store));
+    }
+
+    void copy(Store store, ArchiveName archive, OutputStream out) throws IOException {
+        Wanted wanted =
+                new Wanted(
+                        store.instance(),
+                        store.name(),
+                        archive.scheduled() ? archive.toString() : null);
+        NodeName active = active(store);
+        if (active.equals(node.node().name())) {
+            copyHere(wanted, out);
+            return;
+        }
+        try (InputStream in = node.client().open(active, DATABASE, wanted, DATABASE_TIMEOUT)) {
+            in.transferTo(out);
+        } catch (IOException e) {
+            throw notCopied(store, e);
+        }
+    }
+
+    private void copyHere(Wanted wanted, OutputStream out) throws IOException {
+        Store store = new Store(wanted.instance(), wanted.name());
+        InstanceConfiguration instance = stores.instanceOf(store);
+        Optional<ArchiveName> archive =
+                Optional.ofNullable(wanted.archive()).flatMap(ArchiveName::parse);
+        if (store.asReplicated(instance).isEmpty()) {
+            copyWhileServed(store, instance, out);
+        } else if (archive.isPresent()) {
+            logs.asBase(store, archive.get(), out, stream -> copyReplicated(store, stream));
+        } else {
+            copyReplicated(store, out);
+        }
+    }
+
+    private void copyReplicated(Store store, OutputStream out) throws IOException {
+        try {
+            backups(store).copy(out);
+        } catch (DatabaseException e) {
+            throw e.getCause() instanceof BackupException own ? own : notCopied(store, e);
+        } catch (InterruptedException e) {
+            throw BackupException.interrupted();
+        }
+    }
+
+    /** After a move, this node's files and cold databases are being replaced by the other's. */
+    private void copyWhileServed(Store store, InstanceConfiguration instance, OutputStream out)
+            throws IOException {
+        long epoch = node.epoch(instance.name());
+        try {
+            Optional<DirectoryConfiguration> directory = store.asDirectory(instance);
+            if (directory.isPresent()) {
+                new DirectoryBackup(node.data(), directory.get(), node.wall()).write(out);
+            } else {
+                dump(store.asCold(instance).orElseThrow(), out);
+            }
+        } catch (EngineException | IOException e) {
+            throw notCopied(store, e);
+        }
+        if (!node.serves(instance.name()) || node.epoch(instance.name()) != epoch) {
+            throw Stores.notServed(store);
+        }
+    }
+
+    private void dump(ColdDatabase database, OutputStream out) throws EngineException, IOException {
+        try (Dump dump =
+                StorageEngines.of(database)
+                        .orElseThrow()
+                        .snapshots()
+                        .dump(ColdAccess.of(database, node.data()))) {
+            dump.content().transferTo(out);
+            dump.finish();
+        }
+    }
+
+    private static BackupException notCopied(Store store, Exception cause) {
+        return cause instanceof BackupException own
+                ? own
+                : new BackupException(
+                        Phrase.of(
+                                "heard.backup-not-copied",
+                                store,
+                                BackupException.of(cause).phrase()),
+                        Phrase.of("backup.fix-or-exclude", ShellWord.of(store.toString())));
+    }
+}

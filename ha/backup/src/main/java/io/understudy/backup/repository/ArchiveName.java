@@ -1,0 +1,62 @@
+package io.understudy.backup.repository;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The file name of an archive.
+ *
+ * @param prefix names the cluster and its generation, and ends with a hyphen
+ */
+public record ArchiveName(String prefix, Instant created, String node, boolean scheduled) {
+    static final String TIME = "([0-9]{8}T[0-9]{6}\\.[0-9]{3}Z)";
+    static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
+
+    private static final Pattern NAME =
+            Pattern.compile("([^/]+-)" + TIME + "-([\\w-]+)-(manual|scheduled)\\.backup");
+
+    public ArchiveName {
+        created = created.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    public static Optional<ArchiveName> parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        return parts.matches()
+                ? time(parts.group(2))
+                        .map(
+                                time ->
+                                        new ArchiveName(
+                                                parts.group(1),
+                                                time,
+                                                parts.group(3),
+                                                parts.group(4).equals("scheduled")))
+                : Optional.empty();
+    }
+
+    static Optional<Instant> time(String stamp) {
+        try {
+            return Optional.of(STAMP.parse(stamp, Instant::from));
+        } catch (DateTimeParseException notOurs) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return prefix
+                + STAMP.format(created)
+                + "-"
+                + node
+                + (scheduled ? "-scheduled" : "-manual")
+                + ".backup";
+    }
+}

@@ -1,0 +1,94 @@
+package io.understudy.backup.repository;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.text.Phrase;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/** A directory, usually on a share. */
+public record DirectoryRepository(Path root) implements Repository {
+    private static final int DEPTH = 4;
+    private static final long RESERVE_BYTES = 256L << 20;
+
+    /** Returns the sizes of the files by name, including those whose upload was cut. */
+    private Map<String, Long> files() throws IOException {
+        Map<String, Long> files = new HashMap<>();
+        for (Path top : DurableFile.list(root)) {
+            // Other directories may be somebody else's, and large.
+            boolean logs = top.getFileName().toString().endsWith(LogPiece.DIRECTORY);
+            try (Stream<Path> all = logs ? Files.walk(top, DEPTH) : Stream.of(top)) {
+                all.filter(Files::isRegularFile)
+                        .limit(MAX_FILES)
+                        .forEach(
+                                file ->
+                                        files.put(
+                                                root.relativize(file).toString(),
+                                                file.toFile().length()));
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        }
+        return files;
+    }
+
+    @Override
+    public RepositoryIndex index() throws IOException {
+        return RepositoryIndex.of(files(), name -> true);
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+        return Files.newInputStream(root.resolve(name));
+    }
+
+    @Override
+    public void put(String name, Path source, LongConsumer progress) throws IOException {
+        long usable = Files.getFileStore(root).getUsableSpace();
+        if (usable < Files.size(source) + RESERVE_BYTES) {
+            throw BackupException.noSpace(root, Files.size(source) + RESERVE_BYTES, usable);
+        }
+        Path file = root.resolve(name);
+        DurableFile.makeDirectories(file.getParent());
+        try (FileChannel channel =
+                FileChannel.open(
+                        file,
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PrivateFiles.NEW_FILE)) {
+            Files.copy(source, Channels.newOutputStream(channel));
+            channel.force(true);
+        }
+        DurableFile.syncDirectory(file.getParent());
+        if (Files.mismatch(source, file) >= 0) {
+            Files.delete(file);
+            throw new BackupException(
+                    Phrase.of("backup.read-back-differs", file),
+                    Phrase.of("backup.fix-and-repeat"));
+        }
+    }
+
+    @Override
+    public void delete(Collection<String> names) throws IOException {
+        for (String name : names) {
+            Files.deleteIfExists(root.resolve(name));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return root.toString();
+    }
+}

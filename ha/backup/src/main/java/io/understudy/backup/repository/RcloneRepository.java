@@ -1,0 +1,334 @@
+package io.understudy.backup.repository;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.cluster.tls.NativeCrypto;
+import io.understudy.host.process.Launch;
+import io.understudy.host.process.Spawner;
+import io.understudy.os.io.Streams;
+import io.understudy.os.process.ProgramSearch;
+import io.understudy.storage.snapshot.EngineException;
+import io.understudy.storage.snapshot.Scratch;
+import io.understudy.text.Phrase;
+import io.understudy.text.SingleLine;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+
+/**
+ * An off-site target, reached through the host's rclone. Nothing is renamed or overwritten there,
+ * so credentials that can only add and read are enough. An archive counts once its checksum file is
+ * beside it, which is written after the archive was read back.
+ */
+public final class RcloneRepository implements Repository, AutoCloseable {
+    /**
+     * A named remote only: one that is defined in place would show its keys in the process list.
+     */
+    public static final Pattern REMOTE =
+            Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.+@ -]{0,99}:\\P{Cntrl}{0,900}");
+
+    /** Follows an archive's name in that of its checksum file. */
+    public static final String CHECKSUM = ".sha256";
+
+    private static final List<String> LIMITS =
+            List.of(
+                    "--ask-password=false",
+                    "--retries=1",
+                    "--low-level-retries=3",
+                    "--contimeout=15s",
+                    "--timeout=2m",
+                    "--s3-chunk-size=16M");
+    private static final Duration SHORT = Duration.ofMinutes(15);
+    private static final Duration LONG = Duration.ofHours(48);
+    private static final int DIRECTORY_NOT_FOUND = 3;
+    private static final int BATCH = 32;
+    private static final int SHOWN_CHARACTERS = 400;
+
+    private final String remote;
+    private final String configuration;
+    private final Path scratch;
+    private final Spawner spawner = new Spawner();
+
+    /**
+     * @param configuration the text of rclone's configuration file
+     * @param scratch where that and downloads are kept during a command
+     */
+    public RcloneRepository(String remote, String configuration, Path scratch) {
+        this.remote = remote;
+        this.configuration = configuration;
+        this.scratch = scratch;
+    }
+
+    /** One run of rclone. Closing it ends the process, and deletes the configuration. */
+    private final class Call implements Closeable {
+        private final Scratch files;
+        private Process process;
+
+        Call() throws IOException {
+            try {
+                files = Scratch.in(scratch);
+            } catch (EngineException e) {
+                throw new BackupException(e.phrase(), e.next());
+            }
+        }
+
+        Path write(String name, String text) throws IOException {
+            return Files.writeString(files.file(name), text);
+        }
+
+        Call start(String... arguments) throws IOException {
+            try {
+                Path program =
+                        ProgramSearch.ofPath().all("rclone").stream()
+                                .findFirst()
+                                .orElseThrow(
+                                        () ->
+                                                new BackupException(
+                                                        Phrase.of("backup.no-rclone"),
+                                                        Phrase.of("backup.install-rclone")));
+                List<String> command =
+                        new ArrayList<>(
+                                List.of(
+                                        program.toString(),
+                                        "--config=" + write("rclone.conf", configuration)));
+                command.addAll(LIMITS);
+                command.addAll(List.of(arguments));
+                Map<String, String> environment = new HashMap<>(System.getenv());
+                environment
+                        .keySet()
+                        .removeIf(
+                                name ->
+                                        !name.matches(
+                                                "(?i)(https?|no)_proxy|HOME|SSL_CERT_(FILE|DIR)"));
+                process =
+                        spawner.pipe(
+                                new Launch(
+                                        "rclone",
+                                        command,
+                                        environment,
+                                        false,
+                                        Path.of("/"),
+                                        files.file("errors"),
+                                        Optional.empty()));
+                process.getOutputStream().close();
+                return this;
+            } catch (InterruptedException e) {
+                throw BackupException.interrupted();
+            } finally {
+                if (process == null) {
+                    files.close();
+                }
+            }
+        }
+
+        /** Waits for the end. rclone itself gives up on a target that is silent. */
+        void finish(Duration limit, LongConsumer progress, int harmless) throws IOException {
+            long deadline = System.nanoTime() + limit.toNanos();
+            try {
+                while (!process.waitFor(1, TimeUnit.SECONDS)) {
+                    progress.accept(0);
+                    if (System.nanoTime() - deadline > 0) {
+                        throw failed(Phrase.of("storage.took-too-long", limit.toMinutes()));
+                    }
+                }
+            } catch (InterruptedException e) {
+                throw BackupException.interrupted();
+            }
+            if (process.exitValue() != 0 && process.exitValue() != harmless) {
+                throw failed(Phrase.plain(complaint()));
+            }
+        }
+
+        private String complaint() throws IOException {
+            try (InputStream in = Files.newInputStream(files.file("errors"))) {
+                String last =
+                        new String(in.readNBytes(64 * 1024), StandardCharsets.UTF_8)
+                                .replaceAll("\\s+", " ")
+                                .replaceFirst("^.*\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d ", "")
+                                .strip();
+                return SingleLine.of(last.substring(0, Math.min(last.length(), SHOWN_CHARACTERS)));
+            }
+        }
+
+        @Override
+        public void close() {
+            if (process != null) {
+                process.destroyForcibly();
+            }
+            files.close();
+        }
+    }
+
+    private BackupException failed(Phrase why) {
+        return new BackupException(
+                Phrase.of("backup.off-site-failed", remote, why),
+                Phrase.of("backup.check-off-site"));
+    }
+
+    private String path(String name) {
+        return remote + (remote.endsWith(":") || remote.endsWith("/") ? "" : "/") + name;
+    }
+
+    /** Returns the sizes of the files by name, including those whose upload was cut. */
+    private Map<String, Long> files() throws IOException {
+        Map<String, Long> files = new HashMap<>();
+        try (Call call =
+                new Call()
+                        .start(
+                                "lsf",
+                                "--recursive",
+                                "--files-only",
+                                "--format=sp",
+                                "--include=/*.backup*",
+                                "--include=/*" + LogPiece.DIRECTORY + "/**",
+                                "--",
+                                remote)) {
+            BufferedReader lines = call.process.inputReader(StandardCharsets.UTF_8);
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                String[] fields = line.split(";", 2);
+                if (fields.length == 2 && fields[0].matches("\\d{1,18}")) {
+                    files.put(fields[1], Long.valueOf(fields[0]));
+                }
+                if (files.size() > MAX_FILES) {
+                    throw failed(Phrase.of("backup.too-many-files", MAX_FILES));
+                }
+            }
+            call.finish(SHORT, bytes -> {}, DIRECTORY_NOT_FOUND);
+        }
+        return files;
+    }
+
+    @Override
+    public RepositoryIndex index() throws IOException {
+        Map<String, Long> files = files();
+        return RepositoryIndex.of(files, name -> files.getOrDefault(name + CHECKSUM, 0L) > 0);
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+        Call call = new Call().start("cat", "--", path(name));
+        return new FilterInputStream(call.process.getInputStream()) {
+            @Override
+            public int read() throws IOException {
+                return checked(super.read());
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                return checked(super.read(buffer, offset, length));
+            }
+
+            private int checked(int result) throws IOException {
+                if (result < 0) {
+                    call.finish(SHORT, bytes -> {}, 0);
+                }
+                return result;
+            }
+
+            @Override
+            public void close() {
+                call.close();
+            }
+        };
+    }
+
+    /** Starting rclone costs more than fetching a piece of log. */
+    @Override
+    public void read(List<String> names, Reader reader) throws IOException {
+        for (int first = 0; first < names.size(); first += BATCH) {
+            List<String> batch = names.subList(first, Math.min(names.size(), first + BATCH));
+            try (Call call = new Call()) {
+                Path into = call.files.file("download");
+                call.start(
+                                "copy",
+                                "--no-traverse",
+                                "--transfers=8",
+                                "--files-from-raw=" + call.write("names", String.join("\n", batch)),
+                                "--",
+                                remote,
+                                into.toString())
+                        .finish(LONG, bytes -> {}, 0);
+                new DirectoryRepository(into).read(batch, reader);
+            }
+        }
+    }
+
+    @Override
+    public void put(String name, Path source, LongConsumer progress) throws IOException {
+        upload(name, source, progress);
+        String checksum;
+        try (InputStream own = Files.newInputStream(source);
+                InputStream stored = Streams.counted(open(name), progress)) {
+            checksum = checksum(stored);
+            if (!checksum.equals(checksum(own))) {
+                throw failed(Phrase.of("backup.read-back-differs", name));
+            }
+        }
+        if (ArchiveName.parse(name).isPresent()) {
+            try (Call holder = new Call()) {
+                upload(
+                        name + CHECKSUM,
+                        holder.write("checksum", checksum + "  " + name + "\n"),
+                        progress);
+            }
+        }
+    }
+
+    private void upload(String name, Path source, LongConsumer progress) throws IOException {
+        try (Call call =
+                new Call()
+                        .start("copyto", "--no-check-dest", "--", source.toString(), path(name))) {
+            call.finish(LONG, progress, 0);
+        }
+    }
+
+    private static String checksum(InputStream in) throws IOException {
+        MessageDigest digest = NativeCrypto.sha256();
+        byte[] buffer = new byte[128 * 1024];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            digest.update(buffer, 0, count);
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    @Override
+    public void delete(Collection<String> names) throws IOException {
+        if (!names.isEmpty()) {
+            try (Call call = new Call()) {
+                call.start(
+                                "delete",
+                                "--files-from-raw=" + call.write("names", String.join("\n", names)),
+                                "--",
+                                remote)
+                        .finish(SHORT, bytes -> {}, 0);
+            }
+        }
+    }
+
+    /** Ends the commands that still run. */
+    @Override
+    public void close() {
+        spawner.close();
+    }
+
+    @Override
+    public String toString() {
+        return remote;
+    }
+}

@@ -1,0 +1,42 @@
+package io.understudy.backup.repository;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** A shared directory or an off-site target. Names are relative paths. Methods block. */
+public interface Repository {
+    /** More files than this are refused. */
+    int MAX_FILES = 1_000_000;
+
+    /** Receives a file. */
+    interface Reader {
+        void read(String name, InputStream content) throws IOException;
+    }
+
+    /** Lists the archives and logs that are complete. */
+    RepositoryIndex index() throws IOException;
+
+    InputStream open(String name) throws IOException;
+
+    /** Reads many small files in the given order. */
+    default void read(List<String> names, Reader reader) throws IOException {
+        for (String name : names) {
+            try (InputStream in = open(name)) {
+                reader.read(name, in);
+            }
+        }
+    }
+
+    /**
+     * Stores a file durably, and reads it back.
+     *
+     * @param progress is told the bytes that were read back, and 0 as long as the upload lives
+     */
+    void put(String name, Path source, LongConsumer progress) throws IOException;
+
+    void delete(Collection<String> names) throws IOException;
+}

@@ -1,0 +1,153 @@
+package io.understudy.backup.repository;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.Store;
+import io.understudy.core.config.parse.Lookalikes;
+import io.understudy.text.Phrase;
+import io.understudy.text.SingleLine;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What a restore reads: an archive, and the log that follows it.
+ *
+ * @param until empty for all of the log
+ * @param logs only of the databases that have some
+ */
+public record RestorePoint(
+        ArchiveName archive, Optional<Instant> until, Map<Store, List<LogPiece>> logs) {
+    private static final Pattern ZONED =
+            Pattern.compile(
+                    "(\\d{4}-\\d\\d-\\d\\d)[Tt ]\\s*(\\d\\d:\\d\\d(?::\\d\\d)?)(?:[.,]\\d+)?\\s*(?:(Z|UTC)|([+-]\\d\\d):?(\\d\\d)?)?",
+                    Pattern.CASE_INSENSITIVE);
+
+    /** Reads a time as people, date(1) and the databases write it; empty for {@code latest}. */
+    public static Optional<Instant> time(String typed) throws BackupException {
+        String text = Lookalikes.plain(typed).strip();
+        if (text.equalsIgnoreCase("latest")) {
+            return Optional.empty();
+        }
+        Matcher parts = ZONED.matcher(text);
+        Phrase next = Phrase.of("backup.write-time");
+        if (parts.matches() && parts.group(3) == null && parts.group(4) == null) {
+            throw new BackupException(Phrase.of("backup.time-without-zone", text), next);
+        }
+        try {
+            return Optional.of(
+                    OffsetDateTime.parse(
+                                    !parts.matches()
+                                            ? ""
+                                            : parts.group(1)
+                                                    + "T"
+                                                    + parts.group(2)
+                                                    + (parts.group(3) != null
+                                                            ? "Z"
+                                                            : parts.group(4)
+                                                                    + ":"
+                                                                    + Objects.requireNonNullElse(
+                                                                            parts.group(5), "00")))
+                            .toInstant());
+        } catch (DateTimeParseException e) {
+            throw new BackupException(Phrase.of("backup.not-a-time", SingleLine.of(text)), next);
+        }
+    }
+
+    /**
+     * Chooses the archive from which most databases reach a time, or the newest data.
+     *
+     * @param index of one cluster
+     * @param archives those to choose from
+     * @param wanted the databases that are to be restored
+     */
+    public static RestorePoint choose(
+            RepositoryIndex index,
+            Predicate<ArchiveName> archives,
+            Predicate<Store> wanted,
+            Optional<Instant> until)
+            throws BackupException {
+        Map<Store, List<LogChain>> chains = new HashMap<>(index.chains());
+        chains.keySet().removeIf(wanted.negate());
+        Comparator<RestorePoint> best =
+                until.isPresent()
+                        ? Comparator.comparingInt(point -> point.logs.size())
+                        : Comparator.comparing(RestorePoint::reach);
+        RestorePoint point =
+                index.newest().stream()
+                        .filter(archives)
+                        .map(archive -> from(archive, chains, until))
+                        .max(best.thenComparing(one -> one.archive.created()))
+                        .orElseThrow(
+                                () ->
+                                        new BackupException(
+                                                Phrase.of("backup.none-there"),
+                                                Phrase.of("backup.see-list")));
+        if (until.isPresent() && point.logs.isEmpty()) {
+            String windows =
+                    chains.entrySet().stream()
+                            .flatMap(
+                                    one ->
+                                            LogChain.windows(one.getValue()).stream()
+                                                    .map(
+                                                            window ->
+                                                                    one.getKey()
+                                                                            + " "
+                                                                            + window.from()
+                                                                            + " – "
+                                                                            + window.to()))
+                            .sorted()
+                            .collect(Collectors.joining("; "));
+            throw new BackupException(
+                    windows.isEmpty()
+                            ? Phrase.of("backup.no-window")
+                            : Phrase.of("backup.outside-window", until.get(), windows),
+                    Phrase.of("backup.choose-time"));
+        }
+        return point;
+    }
+
+    private static RestorePoint from(
+            ArchiveName archive, Map<Store, List<LogChain>> chains, Optional<Instant> until) {
+        Map<Store, List<LogPiece>> logs = new HashMap<>();
+        chains.forEach(
+                (store, own) ->
+                        own.stream()
+                                .flatMap(
+                                        chain ->
+                                                chain
+                                                        .toTime(
+                                                                archive,
+                                                                until.orElse(chain.last().time()))
+                                                        .stream())
+                                .findFirst()
+                                .ifPresent(pieces -> logs.put(store, pieces)));
+        return new RestorePoint(archive, until, logs);
+    }
+
+    private Instant reach() {
+        return logs.keySet().stream()
+                .map(this::timeOf)
+                .max(Comparator.naturalOrder())
+                .orElse(archive.created());
+    }
+
+    /** Returns the time whose data a store gets. */
+    public Instant timeOf(Store store) {
+        List<LogPiece> pieces = logs.get(store);
+        return (pieces == null
+                        ? archive.created()
+                        : until.orElse(pieces.get(pieces.size() - 1).time()))
+                .truncatedTo(ChronoUnit.SECONDS);
+    }
+}

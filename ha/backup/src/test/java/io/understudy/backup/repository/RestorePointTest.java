@@ -1,0 +1,142 @@
+package io.understudy.backup.repository;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.Store;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RestorePointTest {
+    private static final String PREFIX = "site-1a2b-";
+    private static final Store STORE = new Store("shop", "db");
+    private static final Instant START = Instant.parse("2027-01-05T00:00:00Z");
+    private final Map<String, Long> files = new HashMap<>();
+
+    private static Instant minute(int minute) {
+        return START.plusSeconds(60L * minute);
+    }
+
+    private static String id(int number) {
+        return "%012x".formatted(number);
+    }
+
+    private ArchiveName archive(int minute) {
+        ArchiveName name = new ArchiveName(PREFIX, minute(minute), "alpha", true);
+        files.put(name.toString(), 1L);
+        return name;
+    }
+
+    private LogPiece piece(int number, int previous, int minute, long epoch, ArchiveName base) {
+        LogPiece piece =
+                new LogPiece(
+                        PREFIX,
+                        STORE,
+                        minute(minute),
+                        epoch,
+                        id(number),
+                        id(previous),
+                        Optional.ofNullable(base)
+                                .map(archive -> new LogPiece.Base(archive.created(), id(previous))),
+                        10);
+        files.put(piece.name(), piece.bytes());
+        return piece;
+    }
+
+    private RepositoryIndex index() {
+        return RepositoryIndex.of(files, name -> true);
+    }
+
+    private RestorePoint at(int minute) throws BackupException {
+        return RestorePoint.choose(
+                index(), archive -> true, store -> true, Optional.of(minute(minute)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2027-01-05T09:41:00+08:00",
+                " 2027-01-05 09:41:00.25+08 ",
+                "2027-01-05 01:41 UTC",
+                "2027-01-05T10:41:00+0900"
+            })
+    void aTimeIsReadAsPeopleAndDatabasesWriteIt(String typed) throws BackupException {
+        assertEquals(Optional.of(Instant.parse("2027-01-05T01:41:00Z")), RestorePoint.time(typed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2027-01-05 09:41:00, backup.time-without-zone",
+        "2027-02-30T09:41:00Z, backup.not-a-time",
+        "yesterday, backup.not-a-time"
+    })
+    void aBadTimeIsRefusedWithItsCause(String typed, String key) {
+        assertEquals(
+                key,
+                assertThrows(BackupException.class, () -> RestorePoint.time(typed)).phrase().key());
+    }
+
+    @Test
+    void aCutUploadIsAGapThatSplitsTheWindow() throws BackupException {
+        ArchiveName first = archive(0);
+        piece(1, 0, 1, 1, first);
+        piece(2, 1, 2, 1, null);
+        files.put(piece(3, 2, 3, 1, null).name(), 4L);
+        piece(4, 3, 4, 1, null);
+        ArchiveName second = archive(5);
+        piece(5, 4, 6, 1, second);
+        assertEquals(first, at(2).archive());
+        assertEquals(second, at(6).archive());
+        for (int outside : List.of(0, 3, 4, 7)) {
+            assertEquals(
+                    "backup.outside-window",
+                    assertThrows(BackupException.class, () -> at(outside)).phrase().key());
+        }
+    }
+
+    @Test
+    void afterAFailoverThatLostCommitsTheNewPrimarysLogCounts() throws BackupException {
+        LogPiece shared = piece(1, 0, 1, 1, archive(0));
+        piece(2, 1, 3, 1, null);
+        LogPiece successor = piece(3, 1, 2, 2, null);
+        assertEquals(List.of(shared, successor), at(2).logs().get(STORE));
+    }
+
+    @Test
+    void retentionNeverDeletesWhatARemainingArchiveNeeds() throws BackupException {
+        Random random = new Random(1);
+        for (int round = 0; round < 100; round++) {
+            files.clear();
+            List<ArchiveName> archives = new ArrayList<>();
+            List<Integer> restorable = new ArrayList<>();
+            for (int number = 1; number <= 30; number++) {
+                int minute = number * 600;
+                ArchiveName base =
+                        number == 1 || random.nextInt(5) == 0 ? archive(minute - 1) : null;
+                piece(number, number - 1, minute, 1 + number / 10, base);
+                if (base != null) {
+                    archives.add(base);
+                }
+                restorable.add(minute);
+            }
+            int expired = random.nextInt(archives.size());
+            archives.subList(0, expired).forEach(archive -> files.remove(archive.toString()));
+            restorable.removeIf(minute -> minute(minute).isBefore(archives.get(expired).created()));
+            index().unneeded().forEach(files::remove);
+            assertEquals(restorable.size(), index().pieces().size());
+            for (int minute : restorable) {
+                assertEquals(minute(minute), at(minute).timeOf(STORE));
+            }
+        }
+    }
+}

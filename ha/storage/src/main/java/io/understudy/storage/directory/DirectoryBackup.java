@@ -1,0 +1,94 @@
+package io.understudy.storage.directory;
+
+import io.understudy.core.config.files.DirectoryConfiguration;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Optional;
+
+/**
+ * Writes a replicated directory into a stream, with everything that replication copies. Each entry
+ * is the byte 1, the entry, its extended attributes, and for a file chunks up to one of length 0.
+ */
+public record DirectoryBackup(Path data, DirectoryConfiguration configuration, Clock wall) {
+    private static final int READ_ATTEMPTS = 3;
+
+    private FileTree tree() throws IOException {
+        Path root = data.resolve(configuration.path());
+        // An unmounted directory would pass for an empty one.
+        new DirectoryState(root, root, false).requireMarker();
+        return new FileTree(root, wall);
+    }
+
+    private TreeScanner scanner(FileTree tree) {
+        return new TreeScanner(tree, new Exclusions(configuration.exclude()));
+    }
+
+    public void write(OutputStream stream) throws IOException {
+        FileTree tree = tree();
+        TreeScanner scanner = scanner(tree);
+        ContentReader contents = new ContentReader(tree);
+        DataOutputStream out =
+                new DataOutputStream(new BufferedOutputStream(stream, ContentReader.CHUNK_BYTES));
+        for (Optional<FileEntry> entry = scanner.next();
+                entry.isPresent();
+                entry = scanner.next()) {
+            if (entry.get().type() == FileEntry.Type.FILE) {
+                writeFile(tree, contents, entry.get(), out);
+            } else {
+                writeEntry(entry.get(), out);
+            }
+        }
+        tree();
+        out.writeBoolean(false);
+        out.flush();
+    }
+
+    private static void writeEntry(FileEntry entry, DataOutputStream out) throws IOException {
+        out.writeBoolean(true);
+        entry.write(out);
+        entry.attributes().extended().write(out);
+    }
+
+    /** A file that changed while it was read is written again, unless it has grown, as logs do. */
+    private static void writeFile(
+            FileTree tree, ContentReader contents, FileEntry first, DataOutputStream out)
+            throws IOException {
+        Optional<FileEntry> next = Optional.of(first);
+        for (int attempt = 0; attempt < READ_ATTEMPTS && next.isPresent(); attempt++) {
+            FileEntry entry = next.get();
+            try (FileChannel file = tree.openFile(entry.path())) {
+                writeEntry(entry, out);
+                contents.scan(
+                        file,
+                        0,
+                        entry.attributes().size(),
+                        (chunk, length) -> {
+                            if (length > 0) {
+                                out.writeInt(length);
+                                out.write(chunk, 0, length);
+                            }
+                        });
+                out.writeInt(0);
+            } catch (NoSuchFileException deleted) {
+                return;
+            }
+            next =
+                    tree.stat(entry.path())
+                            .filter(
+                                    now ->
+                                            now.type() == FileEntry.Type.FILE
+                                                    && !now.isUnchangedSince(entry))
+                            .filter(
+                                    now ->
+                                            !now.hasInodeOf(entry)
+                                                    || now.attributes().size()
+                                                            <= entry.attributes().size());
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.understudy.storage.directory;
+
+import io.understudy.os.files.DurableFile;
+import io.understudy.os.files.PrivateFiles;
+import io.understudy.os.files.RelativePath;
+import io.understudy.os.io.Streams;
+import io.understudy.storage.data.CopyDirectory;
+import io.understudy.text.PhrasedIOException;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Unpacks a {@link DirectoryBackup} inside a directory, and then replaces its content. */
+public final class RestoredDirectory implements AutoCloseable {
+    private final Path root;
+    private final Path marker;
+    private final Path staging;
+    private final Clock wall;
+    private final boolean existed;
+    private FileEntry top;
+
+    /**
+     * @param root may be a mount point, and need not exist
+     */
+    public RestoredDirectory(Path root, Clock wall) {
+        this.root = root;
+        this.wall = wall;
+        marker = root.resolve(DirectoryState.MARKER);
+        staging = marker.resolve("restoring");
+        existed = Files.exists(root);
+    }
+
+    public void unpack(InputStream stream) throws IOException {
+        Files.createDirectories(root);
+        Files.createDirectories(marker, PrivateFiles.NEW_DIRECTORY);
+        DurableFile.removeTree(staging);
+        FileTree tree = new FileTree(Files.createDirectory(staging), wall);
+        DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
+        // A directory gets its attributes after its content, which must not inherit them.
+        Deque<FileEntry> open = new ArrayDeque<>();
+        while (in.readBoolean()) {
+            FileEntry entry = FileEntry.read(in).withExtended(ExtendedAttributes.read(in));
+            if (top == null) {
+                top = entry;
+                continue;
+            }
+            while (!open.isEmpty() && !entry.path().startsWith(open.peek().path() + "/")) {
+                tree.setAttributes(open.peek().path(), open.pop());
+            }
+            // So nothing is written through a link.
+            if (!RelativePath.isSafe(entry.path())
+                    || !FileNames.parent(entry.path())
+                            .equals(open.isEmpty() ? "" : open.peek().path())) {
+                throw new PhrasedIOException("backup.unsafe-path", FileNames.display(entry.path()));
+            }
+            create(tree.resolve(entry.path()), entry, in);
+            if (entry.type() == FileEntry.Type.DIRECTORY) {
+                open.push(entry);
+            } else {
+                tree.setAttributes(entry.path(), entry);
+            }
+        }
+        for (FileEntry directory : open) {
+            tree.setAttributes(directory.path(), directory);
+        }
+        if (tree.firstAttributeFailure().isPresent()) {
+            throw new PhrasedIOException(tree.firstAttributeFailure().get().reason());
+        }
+    }
+
+    private static void create(Path path, FileEntry entry, DataInputStream in) throws IOException {
+        if (entry.type() == FileEntry.Type.DIRECTORY) {
+            Files.createDirectory(path);
+        } else if (entry.type() == FileEntry.Type.LINK) {
+            Files.createSymbolicLink(path, FileNames.decode(entry.content()));
+        } else {
+            Files.deleteIfExists(path);
+            try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+                for (int length = in.readInt(); length > 0; length = in.readInt()) {
+                    Streams.copy(in, length, out);
+                }
+            }
+        }
+    }
+
+    /** Puts the files in place, and returns where what the directory held was moved. */
+    public Optional<Path> install() throws IOException {
+        List<Path> present =
+                DurableFile.list(root).stream().filter(path -> !path.equals(marker)).toList();
+        Path aside = marker.resolve("before-restore-" + CopyDirectory.stamp());
+        for (Path path : present) {
+            Files.move(path, Files.createDirectories(aside).resolve(path.getFileName()));
+        }
+        for (Path path : DurableFile.list(staging)) {
+            Files.move(path, root.resolve(path.getFileName()));
+        }
+        Files.delete(staging);
+        new FileTree(root, wall).setAttributes("", top);
+        DurableFile.syncFileSystem(root);
+        return Optional.of(aside).filter(Files::exists);
+    }
+
+    /** Deletes what was not installed. */
+    @Override
+    public void close() throws IOException {
+        if (Files.exists(staging)) {
+            DurableFile.removeTree(staging);
+            if (DurableFile.list(marker).isEmpty()) {
+                Files.delete(marker);
+            }
+            if (!existed) {
+                Files.delete(root);
+            }
+        }
+    }
+}
