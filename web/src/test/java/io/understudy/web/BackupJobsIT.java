@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.backup.BackupService;
 import io.understudy.backup.api.ClusterBackups;
-import io.understudy.backup.api.CopyRequest.Kind;
 import io.understudy.backup.api.CopyRequest;
+import io.understudy.backup.api.CopyRequest.Kind;
 import io.understudy.backup.cluster.BackupTestNode;
 import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.backup.testing.TestJobs;

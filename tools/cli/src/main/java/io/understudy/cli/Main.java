@@ -76,8 +76,8 @@ import java.nio.file.InvalidPathException;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /** Begins here. */
 public final class Main {

@@ -1,14 +1,14 @@
 package io.understudy.web.backup;
 
-import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.api.ClusterBackups;
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
-import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;

@@ -1,9 +1,10 @@
 package io.understudy.web.backup;
 
-import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.api.ClusterBackups;
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
@@ -14,7 +15,6 @@ import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.core.view.ClusterBackupView.StoreCoverage;
-import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;

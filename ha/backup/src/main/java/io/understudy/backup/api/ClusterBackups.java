@@ -1,12 +1,12 @@
 package io.understudy.backup.api;
 
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
-import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import java.io.InputStream;

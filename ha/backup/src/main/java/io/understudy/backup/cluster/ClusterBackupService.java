@@ -1,7 +1,7 @@
 package io.understudy.backup.cluster;
 
-import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.api.ClusterBackups;
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
@@ -10,13 +10,13 @@ import io.understudy.backup.repository.RestorePoint;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
-import io.understudy.core.view.ClusterBackupView;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.face.ErrorCode;

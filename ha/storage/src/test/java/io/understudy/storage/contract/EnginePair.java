@@ -3,8 +3,8 @@ package io.understudy.storage.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.understudy.core.config.database.DatabaseConfiguration.Engine;
 import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.core.config.database.DatabaseConfiguration.Engine;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;

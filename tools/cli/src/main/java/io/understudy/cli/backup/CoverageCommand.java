@@ -6,10 +6,10 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.cli.text.Columns;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.core.view.ClusterBackupView.ContentCheck;
 import io.understudy.core.view.ClusterBackupView.StoreCoverage;
-import io.understudy.core.view.ClusterBackupView;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 

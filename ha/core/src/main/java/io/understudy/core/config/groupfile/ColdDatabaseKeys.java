@@ -2,8 +2,8 @@ package io.understudy.core.config.groupfile;
 
 import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
-import io.understudy.core.config.database.ColdDatabase.Engine;
 import io.understudy.core.config.database.ColdDatabase;
+import io.understudy.core.config.database.ColdDatabase.Engine;
 import io.understudy.core.config.database.CopiedName;
 import io.understudy.core.config.groupfile.Databases.Entry;
 import io.understudy.core.config.parse.ConfigSyntax;

@@ -1,12 +1,12 @@
 package io.understudy.core.config.groupfile;
 
 import io.understudy.core.config.database.Adoption;
-import io.understudy.core.config.database.ColdDatabase.Engine;
 import io.understudy.core.config.database.ColdDatabase;
+import io.understudy.core.config.database.ColdDatabase.Engine;
 import io.understudy.core.config.database.CopiedName;
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Protection;
 import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
-import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseSettings;
 import io.understudy.core.config.groupfile.Databases.Entry;
 import io.understudy.core.config.parse.ConfigSyntax;

@@ -2,8 +2,8 @@ package io.understudy.core.config.groupfile;
 
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopyPlan;
-import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
 import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.files.DirectoryKeys;
 import io.understudy.core.config.group.GroupConfiguration.Assignment;

@@ -257,11 +257,20 @@ class CopiesOfAGroupFileTest {
         }
         assertEquals(
                 Map.of(
-                        Engine.POSTGRESQL, Optional.empty(),
-                        Engine.MARIADB, Optional.empty(),
-                        Engine.H2, Optional.empty(),
-                        Engine.UNDERSTUDY, Optional.of("copies/own/d"),
-                        Engine.REPLICATED, Optional.of("copies/replicated/nms/d")),
+                        Engine.POSTGRESQL,
+                        Optional.empty(),
+                        Engine.MARIADB,
+                        Optional.empty(),
+                        Engine.MYSQL,
+                        Optional.empty(),
+                        Engine.COMMAND,
+                        Optional.empty(),
+                        Engine.H2,
+                        Optional.empty(),
+                        Engine.UNDERSTUDY,
+                        Optional.of("copies/own/d"),
+                        Engine.REPLICATED,
+                        Optional.of("copies/replicated/nms/d")),
                 unpacked);
     }
 

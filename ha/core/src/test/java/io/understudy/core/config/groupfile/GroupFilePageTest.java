@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.files.DirectoryKeys;
-import io.understudy.core.config.group.GroupConfiguration.Assignment;
 import io.understudy.core.config.group.GroupConfiguration;
-import io.understudy.core.config.parse.Keys.Row;
+import io.understudy.core.config.group.GroupConfiguration.Assignment;
 import io.understudy.core.config.parse.Keys;
+import io.understudy.core.config.parse.Keys.Row;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.service.Hook;
 import io.understudy.core.config.service.HookKeys;
