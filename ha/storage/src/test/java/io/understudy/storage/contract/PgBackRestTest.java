@@ -92,6 +92,8 @@ class PgBackRestTest {
             pair.alpha.kill();
             pair.beta.promote(2);
             pair.beta.sql("INSERT INTO items VALUES (3)");
+            // pgBackRest needs a backup that ended in an earlier second.
+            beta.admin("SELECT pg_sleep(1)");
             String target = beta.admin("SELECT clock_timestamp()");
             pair.beta.sql("DROP TABLE items");
             beta.admin("CHECKPOINT");
@@ -106,14 +108,20 @@ class PgBackRestTest {
                     "--target=" + target,
                     "--target-action=promote");
             beta.start();
-            Wait.until(
-                    "the recovery",
-                    EnginePair.LIMIT,
-                    () -> !Files.exists(beta.data().resolve("recovery.signal")));
+            Wait.until("the recovery", EnginePair.LIMIT, () -> acceptsConnections(beta));
             pair.beta.restartNode();
             pair.beta.engine.primary(
                     new Epoch(3), ReplicationMode.ASYNCHRONOUS, true, EnginePair.LIMIT);
             assertEquals(List.of("1", "2", "3"), pair.beta.sql("SELECT id FROM items ORDER BY id"));
+        }
+    }
+
+    /** Without hot standby, it does so only after its recovery. */
+    private static boolean acceptsConnections(Installation site) throws Exception {
+        try {
+            return site.admin("SELECT 1").equals("1");
+        } catch (IOException recovering) {
+            return false;
         }
     }
 }
