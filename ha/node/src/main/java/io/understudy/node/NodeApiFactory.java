@@ -84,6 +84,7 @@ record NodeApiFactory(
                 history.availability(),
                 recovery.recoveries(),
                 status.views(),
+                context.checks(),
                 context.wall(),
                 context.nanos());
     }

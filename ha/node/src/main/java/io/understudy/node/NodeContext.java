@@ -1,6 +1,7 @@
 package io.understudy.node;
 
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.node.alarm.CheckRunner;
 import io.understudy.os.io.ResourceStack;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -15,6 +16,7 @@ import java.util.function.LongSupplier;
  * @param wall the wall clock, for display
  * @param nanos the monotonic clock
  * @param resources closed when the node stops or fails to start
+ * @param checks the health checks of this node
  */
 record NodeContext(
         NodeConfiguration node,
@@ -22,4 +24,5 @@ record NodeContext(
         Path secretFile,
         Clock wall,
         LongSupplier nanos,
-        ResourceStack resources) {}
+        ResourceStack resources,
+        CheckRunner checks) {}

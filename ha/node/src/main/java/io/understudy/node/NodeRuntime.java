@@ -7,6 +7,7 @@ import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.host.process.StopMarker;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.alarm.CheckRunner;
 import io.understudy.node.face.Node;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.os.io.ResourceStack;
@@ -40,7 +41,13 @@ public final class NodeRuntime implements AutoCloseable {
         NodeConfiguration inForce = new MembershipFile(data).applyTo(node).orThrow();
         NodeContext context =
                 new NodeContext(
-                        inForce, data, secretFile, Clock.systemDefaultZone(), nanos, resources);
+                        inForce,
+                        data,
+                        secretFile,
+                        Clock.systemDefaultZone(),
+                        nanos,
+                        resources,
+                        new CheckRunner(node.name().value(), nanos));
         try {
             ClusterSubsystem cluster = ClusterSubsystem.create(context, this::alarm);
             HistorySubsystem history = HistorySubsystem.create(context, cluster);

@@ -20,6 +20,7 @@ import io.understudy.node.access.LastCopy;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.access.StandbyContents;
+import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.ConfigurationView;
@@ -54,6 +55,7 @@ record SharedNode(
         AvailabilityHistory availability,
         Recoveries recoveries,
         ClusterViews views,
+        AlarmChecks checks,
         Clock wall,
         LongSupplier nanos)
         implements NodeAccess {

@@ -37,7 +37,12 @@ public final class Messages {
                     "-presence",
                     "-radius",
                     "-hosts",
-                    "-moves");
+                    "-moves",
+                    "-alarms",
+                    "-traffic",
+                    "-capacity",
+                    "-configuration",
+                    "-audit");
 
     private static final ResourceBundle.Control NO_FALLBACK =
             ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);

@@ -40,7 +40,10 @@ public final class Texts {
                     "/io/understudy/web/services/texts",
                     "/io/understudy/web/backup/texts",
                     "/io/understudy/web/navigation/texts",
-                    "/io/understudy/web/dashboard/texts");
+                    "/io/understudy/web/dashboard/texts",
+                    "/io/understudy/web/alarm/texts",
+                    "/io/understudy/web/pairing/texts",
+                    "/io/understudy/web/configuration/texts");
 
     private static final Map<String, Map<String, String>> ALL = loadAll();
 

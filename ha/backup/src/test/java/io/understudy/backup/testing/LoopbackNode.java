@@ -20,6 +20,7 @@ import io.understudy.node.access.LastCopy;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.access.StandbyContents;
+import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.text.Phrase;
@@ -213,6 +214,11 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     @Override
     public Map<NodeName, Boolean> others() {
         throw new UnsupportedOperationException("copies ask their peer by its name");
+    }
+
+    @Override
+    public AlarmChecks checks() {
+        return (name, interval, check) -> {};
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.EventView;
+import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.text.Phrase;
@@ -75,6 +76,9 @@ public interface NodeAccess {
 
     /** Returns the whole state as this node sees it. */
     ClusterView view();
+
+    /** Returns where health checks are registered. */
+    AlarmChecks checks();
 
     /** Returns the other nodes, witnesses left out, and whether each is heard. */
     Map<NodeName, Boolean> others();

@@ -24,7 +24,9 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-presence",
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-hosts",
-                    "io.understudy.cli.text.messages-databases");
+                    "io.understudy.cli.text.messages-databases",
+                    "io.understudy.cli.text.messages-alarms",
+                    "io.understudy.cli.text.messages-configuration");
 
     private static final Pattern PLACE = Pattern.compile("\\{([0-9])}");
 
