@@ -64,6 +64,7 @@ once() {
 call() {
     [ -n "$(get url)" ] || { echo "$state: the product has not registered" >&2; exit 2; }
     attempt=0
+    deadline=$(($(date +%s) + 40))
     while once "$(get url)" "$@"; [ "$status" != 200 ]; do
         attempt=$((attempt + 1))
         case $status.$failure in
@@ -73,9 +74,10 @@ call() {
                 exit 3
                 ;;
         esac
-        [ "$attempt" -lt 25 ] || { printf 'no answer: %s\n' "$answer" >&2; exit 3; }
+        [ "$attempt" -lt 25 ] || [ "$(date +%s)" -lt "$deadline" ] ||
+            { printf 'no answer: %s\n' "$answer" >&2; exit 3; }
         # Random jitter, so that products do not all retry at once.
-        sleep "$((attempt > 4)).$((0x$(word 1) % 9 + 1))"
+        sleep "0.$((0x$(word 1) % 9 + 1))"
     done
 }
 

@@ -105,6 +105,8 @@ final class Observations {
             InstanceName instance = loop.settings().instance();
             InstanceParts parts = loop.parts();
             if (parts.instance().hasReplicatedData()) {
+                // An observation may be waiting for a database that stops or is promoted.
+                tell(instance, loop);
                 soon(instance);
             } else if (seldom
                     || second && parts.hasOnBoth()

@@ -22,6 +22,11 @@ public final class WritableCopy {
         return connection != null && place.get().equals(connected);
     }
 
+    /** Returns the open connection, or a new one if there is none or the database has moved. */
+    public Connection connection() throws SQLException {
+        return isConnected() ? connection : connect();
+    }
+
     /** Connects anew, and brings the tables up to date. */
     public Connection connect() throws SQLException {
         close();

@@ -37,7 +37,8 @@ public final class LicenceClient {
     private static final int RANDOM_BYTES = 24;
     private static final int ATTEMPTS = 25;
     private static final int FIRST_PAUSE_MILLIS = 100;
-    private static final int LONGEST_PAUSE_MILLIS = 2000;
+    private static final int LONGEST_PAUSE_MILLIS = 800;
+    private static final Duration MIN_RETRY_TIME = Duration.ofSeconds(40);
     private static final ObjectMapper JSON =
             JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
@@ -167,12 +168,13 @@ public final class LicenceClient {
     private RegistrationAnswer call(String method, String path, Object body)
             throws IOException, InterruptedException, ProductRefusal {
         int pause = FIRST_PAUSE_MILLIS;
+        long start = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
             try {
                 return once(state.get("url"), method, path, body);
             } catch (IOException e) {
                 requireTrusted(e);
-                if (attempt == ATTEMPTS) {
+                if (attempt >= ATTEMPTS && System.nanoTime() - start > MIN_RETRY_TIME.toNanos()) {
                     throw new IOException(
                             "the licence server at " + state.get("url") + " does not answer: " + e,
                             e);

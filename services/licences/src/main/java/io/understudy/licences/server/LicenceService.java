@@ -125,6 +125,7 @@ public final class LicenceService implements MonitoredService {
                         ROUND,
                         "licence-rounds",
                         () -> {
+                            lines.closeIdle();
                             if (active.getAsBoolean()) {
                                 rounds.serve(call);
                             }

@@ -9,8 +9,9 @@ import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.List;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -24,11 +25,15 @@ public final class LicenceLines implements Closeable {
             new Schema(LicenceLines.class, "understudy_licence_schema", 1);
     private static final long WAIT_SECONDS = 2;
 
-    private final BlockingQueue<Line> free;
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The most recently used comes first, so only concurrent requests open more connections. */
+    private final BlockingDeque<Line> free;
 
     private static final class Line {
         private final WritableCopy copy;
         private Connection connection;
+        private volatile long usedAt;
 
         private Line(WritableCopy copy) {
             this.copy = copy;
@@ -37,7 +42,7 @@ public final class LicenceLines implements Closeable {
 
     /** Connects when a line is first used, and brings the tables up to date then. */
     public LicenceLines(Supplier<PartDatabase> place, int count) {
-        free = new ArrayBlockingQueue<>(count);
+        free = new LinkedBlockingDeque<>(count);
         for (int i = 0; i < count; i++) {
             free.add(new Line(new WritableCopy(place, SCHEMA)));
         }
@@ -49,7 +54,10 @@ public final class LicenceLines implements Closeable {
         Line line = take();
         boolean done = false;
         try {
-            if (!line.copy.isConnected() || line.connection == null) {
+            // After a restart or a failback the address is the same, but the connection is dead.
+            if (!line.copy.isConnected()
+                    || line.connection == null
+                    || !line.connection.isValid(1)) {
                 line.connection = null;
                 Connection fresh = line.copy.connect();
                 HolderSchema.SCHEMA.bringUpToDate(fresh);
@@ -63,7 +71,18 @@ public final class LicenceLines implements Closeable {
             if (!done) {
                 rollBack(line);
             }
-            free.add(line);
+            line.usedAt = System.nanoTime();
+            free.addFirst(line);
+        }
+    }
+
+    /** Closes the connections that have been idle for half a minute. */
+    public void closeIdle() {
+        for (Line line : List.copyOf(free)) {
+            if (System.nanoTime() - line.usedAt > IDLE_NANOS && free.remove(line)) {
+                line.copy.close();
+                free.addLast(line);
+            }
         }
     }
 

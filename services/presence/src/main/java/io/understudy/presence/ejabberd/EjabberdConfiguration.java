@@ -92,7 +92,7 @@ final class EjabberdConfiguration {
                 sql_database: %s
                 sql_username: %s
                 sql_password: %s
-                sql_pool_size: 12
+                sql_pool_size: 6
                 sql_connect_timeout: 1
                 sql_start_interval: 1
                 sql_query_timeout: 20

@@ -51,6 +51,7 @@ import io.understudy.part.health.MonitoredService;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.SealedSecrets;
+import io.understudy.part.store.WritableCopy;
 import io.understudy.part.told.ToldState;
 import java.io.Closeable;
 import java.io.IOException;
@@ -403,9 +404,10 @@ public final class RadiusServer implements MonitoredService {
         open.push(follower::close);
         keyFingerprint = secrets.map(SealedSecrets::fingerprint);
         String keyFile = settings.keyFile().map(Path::toString).orElse("radius.key-file");
+        WritableCopy housekeeping = RadiusTables.writable(place);
         Retention retention =
                 new Retention(
-                        RadiusTables.writable(place),
+                        housekeeping,
                         settings.capacity(),
                         () -> policy.filter(loaded -> follower.isUpToDate()),
                         clock);
@@ -429,7 +431,7 @@ public final class RadiusServer implements MonitoredService {
         every(Duration.ofMillis(250), "radius-policy", follower::look);
         every(Duration.ofSeconds(1), "radius-policy-verify", follower::verify);
         every(Duration.ofSeconds(1), "radius-policy-problems", compiler::logProblems);
-        every(Duration.ofSeconds(1), "radius-retention", retention::run);
+
         Delivery delivery =
                 new Delivery(
                         journal,
@@ -440,9 +442,15 @@ public final class RadiusServer implements MonitoredService {
         open.push(delivery::close);
         every(Duration.ofMillis(250), "radius-delivery", delivery::deliver);
         TableMaintenance maintenance =
-                new TableMaintenance(RadiusTables.writable(place), secrets, settings.encryption());
+                new TableMaintenance(housekeeping, secrets, settings.encryption());
         open.push(maintenance::close);
-        every(Duration.ofSeconds(1), "radius-maintenance", maintenance::run);
+        every(
+                Duration.ofSeconds(1),
+                "radius-maintenance",
+                () -> {
+                    retention.run();
+                    maintenance.run();
+                });
         every(Duration.ofSeconds(1), "radius-indexes", enforcer::maintain);
         OrderKeeper orders =
                 new OrderKeeper(

@@ -80,9 +80,7 @@ public final class Retention {
     public void run() {
         Instant now = clock.instant();
         try {
-            if (!copy.isConnected()) {
-                connection = copy.connect();
-            }
+            connection = copy.connection();
             if (!now.isBefore(measureAt)) {
                 measure();
                 ChangeLog.prune(connection);

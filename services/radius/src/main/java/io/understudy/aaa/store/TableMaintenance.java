@@ -46,8 +46,9 @@ public final class TableMaintenance {
     /** Does the next part of the work. After a database error the next call starts again. */
     public void run() {
         try {
-            if (!copy.isConnected()) {
-                connection = copy.connect();
+            Connection current = copy.connection();
+            if (!current.equals(connection)) {
+                connection = current;
                 // This may be another copy, or a restored one.
                 policyVersion = -1;
                 lastCommand = 0;
