@@ -224,7 +224,8 @@ final class ChangeWorkflow {
     private ApplyView apply(String group, boolean dryRun)
             throws InvalidConfigurationException, RefusedException {
         try {
-            return groups.apply(group, options.by(), dryRun, Optional.of(groupVersion));
+            return groups.applyServiceChange(
+                    group, options.by(), dryRun, Optional.of(groupVersion));
         } catch (InvalidConfigurationException e) {
             throw new InvalidConfigurationException(
                     e.problems().stream().map(ChangeWorkflow::ofRequest).toList());

@@ -4,6 +4,7 @@ import io.understudy.cluster.member.Peering;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
+import io.understudy.node.configuration.ConfigurationHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.Node;
 import io.understudy.node.face.Witnesses;
@@ -37,7 +38,9 @@ record NodeApiFactory(
         Configurations configurations = cluster.configurations();
         ClusterViews views = status.views();
         Happenings events = history.events();
-        GroupChanges groups = new GroupChanges(node, configurations, views, events);
+        ConfigurationHistory versions =
+                ConfigurationHistory.serve(configurations, cluster.server(), cluster.client());
+        GroupChanges groups = new GroupChanges(node, configurations, versions, views, events);
         ServiceLogs logs =
                 new ServiceLogs(node.name(), context.data(), cluster.server(), cluster.client());
         return new Node(

@@ -24,6 +24,7 @@ import io.understudy.cli.arbiter.ArbiterCommands;
 import io.understudy.cli.backup.ClusterBackupCommands;
 import io.understudy.cli.backup.CompareCommand;
 import io.understudy.cli.certificate.CertificateCommands;
+import io.understudy.cli.config.ConfigCommands;
 import io.understudy.cli.copy.CopyCommands;
 import io.understudy.cli.database.DatabaseDumpCommand;
 import io.understudy.cli.database.DatabaseShellCommand;
@@ -34,6 +35,7 @@ import io.understudy.cli.explain.ExplainCommand;
 import io.understudy.cli.explain.ReplayCommand;
 import io.understudy.cli.help.CommandList;
 import io.understudy.cli.help.CompletionCommand;
+import io.understudy.cli.help.HelpCommand;
 import io.understudy.cli.help.ManualCommand;
 import io.understudy.cli.help.UsageErrors;
 import io.understudy.cli.licences.LicencesCommand;
@@ -75,7 +77,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -113,13 +114,10 @@ public final class Main {
 
     /** Builds only what the first argument needs: building every command doubles the start time. */
     private static CommandLine commandsFor(String first, Console console) {
-        if (first.equals("radius")) {
-            // Logins wait for a server that is started again.
-            return new CommandLine(new Understudy()).addSubcommand(new RadiusCommand(console));
-        }
         CommandLine line = commands(console, first::equals);
         if (!line.getSubcommands().containsKey(first)) {
             line = commands(console, name -> true);
+            line.addSubcommand(new HelpCommand());
             line.addSubcommand(new CompletionCommand(console));
             line.addSubcommand(new ManualCommand(console));
             CommandList.install(line, console.messages());
@@ -127,49 +125,74 @@ public final class Main {
         return line;
     }
 
-    /** Returns the simple commands, and those large groups whose name is {@code needed}. */
+    /** Returns the commands whose name is {@code needed}. */
     private static CommandLine commands(Console console, Predicate<String> needed) {
-        CommandLine line = new CommandLine(new Understudy());
-        line.addSubcommand(new DemoCommand(console));
-        line.addSubcommand(new DemoWriterCommand(console));
+        CommandTree tree = new CommandTree(new CommandLine(new Understudy()), console, needed);
+        tree.add("demo", DemoCommand::new);
+        tree.add("demo-writer", DemoWriterCommand::new);
+        tree.add("node", Main::nodeCommands);
+        tree.add("witness", c -> WitnessCommands.addTo(new CommandLine(new WitnessCommand(c)), c));
+        tree.addAll(ArbiterCommands::add, "arbiter");
+        tree.add("radius", RadiusCommand::new);
+        tree.add("devices", DevicesCommand::new);
+        tree.add("licences", LicencesCommand::new);
+        tree.add("presence", PresenceCommand::new);
+        tree.add("setup", c -> new SetupCommand(c, System.in));
+        tree.add("invite", InviteCommand::new);
+        tree.add("join", JoinCommand::new);
+        tree.add("apply", ApplyCommand::new);
+        tree.add("config", ConfigCommands::create);
+        tree.add("status", StatusCommand::new);
+        tree.add("ha-info", c -> new InfoCommand(c, "ha-info", SavedInfos::ha));
+        tree.add("server-info", c -> new InfoCommand(c, "server-info", SavedInfos::server));
+        tree.add("authority", AuthorityCommand::new);
+        tree.add("login", LoginCommand::new);
+        tree.add("events", EventsCommand::new);
+        tree.add("audit", AuditCommand::new);
+        tree.add("support", SupportCommand::new);
+        tree.add("moves", MovesCommand::new);
+        tree.add("explain", ExplainCommand::new);
+        tree.add("replay", ReplayCommand::new);
+        tree.add("switchover", c -> new MoveCommand(c, "switchover"));
+        tree.add("failover", FailoverCommand::new);
+        tree.add("failback", c -> new MoveCommand(c, "fallback"));
+        tree.add("fallback", c -> hidden(new MoveCommand(c, "fallback")));
+        tree.add("recover", c -> new ActionCommand(c, "recover"));
+        tree.add("hold", HoldCommand::new);
+        tree.add("release", ReleaseCommand::new);
+        tree.add("pair", PairCommand::new);
+        tree.add("unpair", UnpairCommand::new);
+        tree.add("db", Main::databaseCommands);
+        tree.add(
+                "files",
+                c -> new CommandLine(new CommandGroup()).addSubcommand(new FileSyncCommand(c)));
+        tree.addAll(SplitCommands::add, "split");
+        tree.addAll(ClusterBackupCommands::add, "cluster-backup");
+        tree.addAll(CopyCommands::add, "backup", "restore", "preflight", "import");
+        tree.add("service", Main::serviceCommands);
+        tree.addAll(ServiceCommands::add, "services", "enable", "disable");
+        tree.add("log", LogCommand::new);
+        tree.add("stand-in", c -> hidden(new StandInCommand(c)));
+        tree.add("readmit", ReadmitCommand::new);
+        tree.add("store", c -> hidden(new CommandGroup()).addSubcommand(new StoreResetCommand(c)));
+        tree.addAll(PeopleCommands::add, "people");
+        tree.addAll(CertificateCommands::add, "certificates");
+        tree.addAll(NoticeCommands::add, "notices");
+        tree.addAll(UserCommands::addTo, "users");
+        tree.addAll(AaaCommands::addTo, "aaa");
+        return tree.root();
+    }
+
+    private static CommandLine nodeCommands(Console console) {
         CommandLine nodes = new CommandLine(new NodeCommand(console));
         nodes.addSubcommand(new RemoveCommand(console));
         nodes.addSubcommand(new AdmitCommand(console));
         nodes.addSubcommand(new ClearCommand(console));
         nodes.addSubcommand(new NodeStopCommand(console));
-        line.addSubcommand(nodes);
-        line.addSubcommand(
-                WitnessCommands.addTo(new CommandLine(new WitnessCommand(console)), console));
-        ArbiterCommands.add(line, console);
-        line.addSubcommand(new RadiusCommand(console));
-        line.addSubcommand(new DevicesCommand(console));
-        line.addSubcommand(new LicencesCommand(console));
-        line.addSubcommand(new PresenceCommand(console));
-        line.addSubcommand(new SetupCommand(console, System.in));
-        line.addSubcommand(new InviteCommand(console));
-        line.addSubcommand(new JoinCommand(console));
-        line.addSubcommand(new ApplyCommand(console));
-        line.addSubcommand(new StatusCommand(console));
-        line.addSubcommand("ha-info", new InfoCommand(console, "ha-info", SavedInfos::ha));
-        line.addSubcommand(
-                "server-info", new InfoCommand(console, "server-info", SavedInfos::server));
-        line.addSubcommand(new AuthorityCommand(console));
-        line.addSubcommand(new LoginCommand(console));
-        line.addSubcommand(new EventsCommand(console));
-        line.addSubcommand(new AuditCommand(console));
-        line.addSubcommand(new SupportCommand(console));
-        line.addSubcommand(new MovesCommand(console));
-        line.addSubcommand(new ExplainCommand(console));
-        line.addSubcommand(new ReplayCommand(console));
-        line.addSubcommand("switchover", new MoveCommand(console, "switchover"));
-        line.addSubcommand(new FailoverCommand(console));
-        line.addSubcommand("failback", new MoveCommand(console, "fallback"));
-        line.addSubcommand("fallback", hidden(new MoveCommand(console, "fallback")));
-        line.addSubcommand("recover", new ActionCommand(console, "recover"));
-        line.addSubcommand(new HoldCommand(console));
-        line.addSubcommand(new ReleaseCommand(console));
-        line.addSubcommand(new PairCommand(console));
-        line.addSubcommand(new UnpairCommand(console));
+        return nodes;
+    }
+
+    private static CommandLine databaseCommands(Console console) {
         CommandLine databases = new CommandLine(new CommandGroup());
         databases.addSubcommand(new DatabaseStatusCommand(console));
         databases.addSubcommand(new DatabaseShellCommand(console, System.in));
@@ -179,47 +202,15 @@ public final class Main {
         databases.addSubcommand(new SetAsideDropCommand(console));
         databases.addSubcommand(new CompareCommand(console));
         databases.addSubcommand(new DatabaseReleaseCommand(console));
-        line.addSubcommand("db", databases);
-        line.addSubcommand(
-                "files",
-                new CommandLine(new CommandGroup()).addSubcommand(new FileSyncCommand(console)));
-        if (needed.test("split")) {
-            SplitCommands.add(line, console);
-        }
-        if (needed.test("cluster-backup")) {
-            ClusterBackupCommands.add(line, console);
-        }
-        if (Stream.of("backup", "restore", "preflight", "import").anyMatch(needed)) {
-            CopyCommands.add(line, console);
-        }
+        return databases;
+    }
+
+    private static CommandLine serviceCommands(Console console) {
         CommandLine services = new CommandLine(new CommandGroup());
         services.addSubcommand("start", new ServiceActCommand(console, "start", "RUNNING"));
         services.addSubcommand(new ServiceStopCommand(console));
         services.addSubcommand("restart", new ServiceActCommand(console, "restart", "RUNNING"));
-        line.addSubcommand("service", services);
-        ServiceCommands.add(line, console);
-        line.addSubcommand(new LogCommand(console));
-        line.addSubcommand(hidden(new StandInCommand(console)));
-        line.addSubcommand(new ReadmitCommand(console));
-        CommandLine store = hidden(new CommandGroup());
-        store.addSubcommand(new StoreResetCommand(console));
-        line.addSubcommand("store", store);
-        if (needed.test("people")) {
-            PeopleCommands.add(line, console);
-        }
-        if (needed.test("certificates")) {
-            CertificateCommands.add(line, console);
-        }
-        if (needed.test("notices")) {
-            NoticeCommands.add(line, console);
-        }
-        if (needed.test("users")) {
-            UserCommands.addTo(line, console);
-        }
-        if (needed.test("aaa")) {
-            AaaCommands.addTo(line, console);
-        }
-        return line;
+        return services;
     }
 
     /** Returns a command that is kept for old scripts: it works, but no help lists it. */

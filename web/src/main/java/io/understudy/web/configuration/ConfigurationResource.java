@@ -3,9 +3,12 @@ package io.understudy.web.configuration;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.node.face.ApplyView;
+import io.understudy.node.face.ConfigurationDiff;
+import io.understudy.node.face.ConfigurationRevision;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.FormerConfiguration;
+import io.understudy.node.face.Groups;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Messages;
@@ -25,6 +28,7 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
@@ -133,7 +137,8 @@ public class ConfigurationResource {
             description =
                     "Returns the differences. Except for a dry run, `If-Match` must be"
                             + " the `ETag` that was read, or `*` for any version. The body is"
-                            + " UTF-8, UTF-16, or in the `charset` of its `Content-Type`.")
+                            + " UTF-8, UTF-16, or in the `charset` of its `Content-Type`."
+                            + " An enabled built-in service that it omits is kept.")
     @APIResponse(
             responseCode = "200",
             content = @Content(schema = @Schema(implementation = ApplyView.class)))
@@ -155,22 +160,125 @@ public class ConfigurationResource {
         if (ifMatch == null && !only) {
             throw unconditional();
         }
-        Caller by = Caller.of(caller);
         String text = text(document, headers);
-        Optional<String> expected = expected(ifMatch);
-        if (!only && !by.isGranted(COMMANDS)) {
-            ApplyView planned = source.node().groups().apply(text, by.getName(), true, expected);
+        Groups groups = source.node().groups();
+        ApplyView view =
+                change(
+                        (by, plan, base) -> groups.apply(text, by, plan, base),
+                        only,
+                        expected(ifMatch),
+                        Caller.of(caller),
+                        request);
+        return respond(view, headers);
+    }
+
+    /** Returns the history, beginning with the current version. */
+    @GET
+    @Path("versions")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.read")
+    @Operation(
+            summary = "List at most 32 versions, the current one first",
+            description = "Includes those that only another node has.")
+    public List<ConfigurationRevision> versions(@Context HttpHeaders headers)
+            throws RefusedException {
+        return source.node().groups().revisions(locale(headers));
+    }
+
+    /** Compares two versions. */
+    @GET
+    @Path("diff")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.read")
+    @Operation(summary = "Compare two versions")
+    @APIResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = ConfigurationDiff.class)))
+    @APIResponse(responseCode = "404", description = "A version is not kept")
+    public ConfigurationDiff diff(
+            @Parameter(description = "Default: the version before `to`") @QueryParam("from")
+                    String from,
+            @Parameter(description = "Default: the current version") @QueryParam("to") String to)
+            throws RefusedException {
+        Groups groups = source.node().groups();
+        return groups.diff(
+                Optional.ofNullable(from), to == null ? groups.configuration().version() : to);
+    }
+
+    /** Applies an earlier version again. */
+    @POST
+    @Path("versions/{version}/rollback")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.change")
+    @Operation(
+            summary = "Roll back to a version",
+            description =
+                    "Stores its settings as a new version. Repeating it changes nothing."
+                            + " Services that were enabled since, and new groups, are kept.")
+    @APIResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = ApplyView.class)))
+    @APIResponse(responseCode = "404", description = "The version is not kept")
+    @APIResponse(responseCode = "412", description = "If-Match is not the current version")
+    @APIResponse(responseCode = "422", description = "No longer valid; see `problems`")
+    public Response rollBack(
+            @PathParam("version") String version,
+            @Context HttpHeaders headers,
+            @Parameter(description = "true: only report the differences") @QueryParam("dryRun")
+                    String dryRun,
+            @Parameter(description = "The version that is expected to be current")
+                    @HeaderParam(HttpHeaders.IF_MATCH)
+                    String ifMatch,
+            @Context SecurityContext caller,
+            @Context HttpServletRequest request)
+            throws RefusedException, InvalidConfigurationException {
+        Groups groups = source.node().groups();
+        ApplyView view =
+                change(
+                        (by, plan, base) -> groups.rollBack(version, by, plan, base),
+                        Malformed.flag("dryRun", dryRun),
+                        expected(ifMatch),
+                        Caller.of(caller),
+                        request);
+        return respond(view, headers);
+    }
+
+    /** An apply or a rollback. */
+    private interface Update {
+        ApplyView run(String by, boolean dryRun, Optional<String> expected)
+                throws RefusedException, InvalidConfigurationException;
+    }
+
+    private ApplyView change(
+            Update update,
+            boolean dryRun,
+            Optional<String> ifMatch,
+            Caller by,
+            HttpServletRequest request)
+            throws RefusedException, InvalidConfigurationException {
+        Optional<String> expected = ifMatch;
+        if (!dryRun && !by.isGranted(COMMANDS)) {
+            ApplyView planned = update.run(by.getName(), true, expected);
             if (planned.commands()) {
                 by.require(COMMANDS);
             }
             expected = Optional.of(planned.version());
         }
-        String before = source.node().groups().configuration().version();
-        ApplyView view = source.node().groups().apply(text, by.getName(), only, expected);
-        AuditNote.change(request, expected.orElse(before), view.version());
-        String language = Texts.choose(null, headers.getHeaderString(HttpHeaders.ACCEPT_LANGUAGE));
-        Messages words = Messages.in(Locale.forLanguageTag(language));
-        return Response.ok(view.told(words)).tag(new EntityTag(view.version())).build();
+        String before = expected.orElse(source.node().groups().configuration().version());
+        ApplyView view = update.run(by.getName(), dryRun, expected);
+        AuditNote.change(request, before, view.version());
+        return view;
+    }
+
+    private static Response respond(ApplyView view, HttpHeaders headers) {
+        return Response.ok(view.told(Messages.in(locale(headers))))
+                .tag(new EntityTag(view.version()))
+                .build();
+    }
+
+    private static Locale locale(HttpHeaders headers) {
+        return Locale.forLanguageTag(
+                Texts.choose(null, headers.getHeaderString(HttpHeaders.ACCEPT_LANGUAGE)));
     }
 
     /** Reads the body in the encoding that the request names, or that the bytes show. */

@@ -2,6 +2,8 @@ package io.understudy.web.node;
 
 import io.understudy.access.account.AccountServices;
 import io.understudy.access.api.AccessServices;
+import io.understudy.cluster.configuration.ConfigurationVersion;
+import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.change.GroupDiff;
 import io.understudy.core.config.change.OrdinaryChange;
@@ -32,8 +34,11 @@ import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.SetAsideView;
 import io.understudy.core.view.WitnessView;
 import io.understudy.node.availability.AvailabilityHistory;
+import io.understudy.node.configuration.ConfigurationHistory;
 import io.understudy.node.face.Actions;
 import io.understudy.node.face.ApplyView;
+import io.understudy.node.face.ConfigurationDiff;
+import io.understudy.node.face.ConfigurationRevision;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.face.Emergency;
 import io.understudy.node.face.ErrorCode;
@@ -70,6 +75,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** A node that serves instance {@code nms}, stands by for {@code log}, and remembers commands. */
 public final class RememberingNode
@@ -138,6 +144,9 @@ public final class RememberingNode
     /** The configuration in force. */
     public volatile ConfigurationView inForce = FIRST;
 
+    /** The versions before it, oldest first. */
+    public final List<ConfigurationView> earlier = new CopyOnWriteArrayList<>();
+
     /** Notices for an operator about a file that is applied. */
     public volatile List<Sentence> notices = List.of();
 
@@ -155,6 +164,7 @@ public final class RememberingNode
         refusal = null;
         operationState = "RUNNING";
         inForce = FIRST;
+        earlier.clear();
         notices = List.of();
         members = List.of();
         groups = List.of();
@@ -328,6 +338,49 @@ public final class RememberingNode
                         "2.0", "Li", "beta", "2026-03-01T08:00:00Z", "group: before\n"));
     }
 
+    private ConfigurationHistory versions() {
+        List<Document> kept =
+                Stream.concat(earlier.stream(), Stream.of(inForce))
+                        .map(RememberingNode::stored)
+                        .toList();
+        return new ConfigurationHistory(() -> kept, List::of);
+    }
+
+    private static Document stored(ConfigurationView view) {
+        String[] parts = view.version().split("\\.", -1);
+        return new Document(
+                new ConfigurationVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1])),
+                view.version(),
+                view.document(),
+                "Li",
+                NodeName.of("beta"),
+                "2026-03-01T08:00:00Z");
+    }
+
+    @Override
+    public List<ConfigurationRevision> revisions(Locale locale) {
+        return versions().list(locale);
+    }
+
+    @Override
+    public ConfigurationDiff diff(Optional<String> from, String to) throws RefusedException {
+        return versions().diff(from, to);
+    }
+
+    @Override
+    public ApplyView applyServiceChange(
+            String document, String by, boolean dryRun, Optional<String> expectedVersion)
+            throws InvalidConfigurationException, RefusedException {
+        return apply(document, by, dryRun, expectedVersion);
+    }
+
+    @Override
+    public ApplyView rollBack(
+            String version, String by, boolean dryRun, Optional<String> expectedVersion)
+            throws InvalidConfigurationException, RefusedException {
+        return apply(versions().document(version), by, dryRun, expectedVersion);
+    }
+
     @Override
     public ConfigurationView configuration() {
         return inForce;
@@ -380,6 +433,7 @@ public final class RememberingNode
             return change(document, dryRun);
         }
         if (!dryRun) {
+            earlier.add(inForce);
             inForce = new ConfigurationView("2.2", document);
         }
         return new ApplyView(inForce.version(), !dryRun, List.of("+ group campus"), notices);
@@ -401,6 +455,7 @@ public final class RememberingNode
         List<String> lines = GroupDiff.between(before, after).stream().map(c -> c.line()).toList();
         if (!dryRun) {
             List<?> trees = after.stream().map(GroupFile::toTree).toList();
+            earlier.add(inForce);
             inForce = new ConfigurationView("2.2", YamlDocument.write(trees));
         }
         return new ApplyView(

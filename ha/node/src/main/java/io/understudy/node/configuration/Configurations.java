@@ -52,7 +52,7 @@ public final class Configurations {
 
     private static final System.Logger LOG = System.getLogger(Configurations.class.getName());
     private static final long LIMIT_SECONDS = 10;
-    private static final String NONE = "0.0";
+    static final String NONE = "0.0";
 
     private final Supplier<NodeConfiguration> node;
     private final ReplicatedConfiguration replicated;
@@ -62,6 +62,16 @@ public final class Configurations {
     private volatile AddressChecks addresses;
     private volatile AdoptionChecks adoptions;
     private volatile Read read = new Read(NONE, List.of());
+
+    /** Where a document to apply comes from. */
+    public enum Origin {
+        /** A user's file. Enabled services that it omits are kept. */
+        FILE,
+        /** An earlier version: as a file, but a cold standby accepts it too. */
+        ROLLBACK,
+        /** Enabling or disabling a service, which is applied as it is. */
+        SERVICE_CHANGE
+    }
 
     /** What the document of a version says; parsed once. */
     private record Read(String version, List<GroupConfiguration> groups) {}
@@ -88,6 +98,10 @@ public final class Configurations {
     /** Returns the configurations before the one in force, the newest first. */
     public List<FormerConfiguration> former() {
         return past.before(version());
+    }
+
+    List<Document> kept() {
+        return past.all();
     }
 
     /** Has every document checked against the hosts that are to serve; before the first apply. */
@@ -132,7 +146,7 @@ public final class Configurations {
                 .findFirst();
     }
 
-    private static List<GroupConfiguration> groups(String text) {
+    static List<GroupConfiguration> groups(String text) {
         Checked<List<GroupConfiguration>> read =
                 YamlDocument.groups(text, ValidationContext.unknown());
         if (!read.isGood()) {
@@ -147,6 +161,7 @@ public final class Configurations {
 
     public ApplyView apply(
             String document,
+            Origin origin,
             String by,
             boolean dryRun,
             Optional<String> expected,
@@ -157,12 +172,18 @@ public final class Configurations {
             throw past.changed(expected.get(), current);
         }
         List<GroupConfiguration> before = groups();
-        List<GroupConfiguration> wanted = good(YamlDocument.groups(document, surroundings(before)));
+        List<GroupConfiguration> written =
+                good(YamlDocument.groups(document, surroundings(before)));
+        EnabledServices.Result completed =
+                origin == Origin.SERVICE_CHANGE
+                        ? new EnabledServices.Result(written, List.of())
+                        : EnabledServices.keep(before, written, surroundings(before));
+        List<GroupConfiguration> wanted = completed.groups();
         List<Problem> fixed = FixedParts.problems(before, wanted);
         if (!fixed.isEmpty()) {
             throw new InvalidConfigurationException(fixed);
         }
-        if (!dryRun) {
+        if (!dryRun && origin != Origin.ROLLBACK) {
             consoles.requireChangeable(wanted);
         }
         List<Sentence> found = hostNotices(wanted);
@@ -171,7 +192,15 @@ public final class Configurations {
         List<String> differences = differences(before, after);
         boolean same = differences.isEmpty();
         List<ChangeEffect> effects = ChangeEffect.of(before, after);
-        List<Sentence> notices = new ArrayList<>();
+        List<Sentence> notices = new ArrayList<>(completed.notices());
+        if (origin == Origin.ROLLBACK) {
+            after.stream()
+                    .filter(group -> !wanted.contains(group))
+                    .forEach(
+                            group ->
+                                    notices.add(
+                                            notice("GROUP_KEPT", Map.of("name", group.name()))));
+        }
         effects.forEach(e -> notices.add(notice(e.kind().name(), e.values())));
         notices.addAll(found);
         notices.addAll(voterNotices(after));
@@ -247,7 +276,7 @@ public final class Configurations {
         return new PairingView(view.version(), !dryRun, document, lines);
     }
 
-    private static List<String> differences(
+    static List<String> differences(
             List<GroupConfiguration> before, List<GroupConfiguration> after) {
         List<String> lines = new ArrayList<>();
         GroupDiff.between(before, after).forEach(change -> lines.add(change.line()));

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class PastConfigurations {
 
-    private static final int KEPT = 32;
+    static final int KEPT = 32;
     private static final int LINES = 12;
 
     private final Deque<Document> kept = new ArrayDeque<>();
@@ -40,6 +40,11 @@ final class PastConfigurations {
         if (kept.size() > KEPT) {
             kept.removeFirst();
         }
+    }
+
+    /** Returns all that are kept, the current one last. */
+    synchronized List<Document> all() {
+        return List.copyOf(kept);
     }
 
     /** Returns those that are kept from before {@code version}, the newest first. */

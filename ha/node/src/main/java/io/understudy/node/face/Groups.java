@@ -4,6 +4,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The groups of the cluster: shown, and changed as a whole or in their nodes. */
@@ -34,7 +35,8 @@ public interface Groups {
     List<FormerConfiguration> formerConfigurations();
 
     /**
-     * Makes the groups as {@code document} says, all or nothing.
+     * Makes the groups as {@code document} says, all or nothing. An enabled built-in service that
+     * it omits is kept, with a notice.
      *
      * @param document the group file (YAML)
      * @param by who asked, for the event log
@@ -47,6 +49,26 @@ public interface Groups {
      */
     ApplyView apply(String document, String by, boolean dryRun, Optional<String> expectedVersion)
             throws InvalidConfigurationException, RefusedException;
+
+    /** As {@link #apply}, but removes an enabled service that the document omits. */
+    ApplyView applyServiceChange(
+            String document, String by, boolean dryRun, Optional<String> expectedVersion)
+            throws InvalidConfigurationException, RefusedException;
+
+    /** As {@link #apply}, with the document of a kept version. A cold standby accepts it too. */
+    ApplyView rollBack(String version, String by, boolean dryRun, Optional<String> expectedVersion)
+            throws InvalidConfigurationException, RefusedException;
+
+    /** Returns at most 32 versions, the current one first. May wait 2 s for each other node. */
+    List<ConfigurationRevision> revisions(Locale locale);
+
+    /**
+     * Compares two versions.
+     *
+     * @param from empty for the version before {@code to}
+     * @throws RefusedException with {@link ErrorCode#NOT_FOUND} if one is not kept
+     */
+    ConfigurationDiff diff(Optional<String> from, String to) throws RefusedException;
 
     /**
      * Takes a pair apart: one node keeps the group's instances and serves them alone, by choice;

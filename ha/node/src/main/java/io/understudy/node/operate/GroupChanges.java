@@ -11,9 +11,13 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
+import io.understudy.node.configuration.ConfigurationHistory;
 import io.understudy.node.configuration.Configurations;
+import io.understudy.node.configuration.Configurations.Origin;
 import io.understudy.node.configuration.Consoles;
 import io.understudy.node.face.ApplyView;
+import io.understudy.node.face.ConfigurationDiff;
+import io.understudy.node.face.ConfigurationRevision;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.FormerConfiguration;
@@ -38,6 +42,7 @@ import java.util.stream.Collectors;
 public record GroupChanges(
         NodeConfiguration node,
         Configurations configurations,
+        ConfigurationHistory history,
         ClusterViews views,
         Happenings happenings)
         implements Groups {
@@ -97,7 +102,42 @@ public record GroupChanges(
     public ApplyView apply(
             String document, String by, boolean dryRun, Optional<String> expectedVersion)
             throws InvalidConfigurationException, RefusedException {
-        ApplyView view = configurations.apply(document, by, dryRun, expectedVersion, consoles());
+        return applyFrom(Origin.FILE, document, by, dryRun, expectedVersion);
+    }
+
+    @Override
+    public ApplyView applyServiceChange(
+            String document, String by, boolean dryRun, Optional<String> expectedVersion)
+            throws InvalidConfigurationException, RefusedException {
+        return applyFrom(Origin.SERVICE_CHANGE, document, by, dryRun, expectedVersion);
+    }
+
+    @Override
+    public ApplyView rollBack(
+            String version, String by, boolean dryRun, Optional<String> expectedVersion)
+            throws InvalidConfigurationException, RefusedException {
+        return applyFrom(Origin.ROLLBACK, history.document(version), by, dryRun, expectedVersion);
+    }
+
+    @Override
+    public List<ConfigurationRevision> revisions(Locale locale) {
+        return history.list(locale);
+    }
+
+    @Override
+    public ConfigurationDiff diff(Optional<String> from, String to) throws RefusedException {
+        return history.diff(from, to);
+    }
+
+    private ApplyView applyFrom(
+            Origin origin,
+            String document,
+            String by,
+            boolean dryRun,
+            Optional<String> expectedVersion)
+            throws InvalidConfigurationException, RefusedException {
+        ApplyView view =
+                configurations.apply(document, origin, by, dryRun, expectedVersion, consoles());
         if (view.applied()) {
             happenings.configured(view.version(), by);
         }

@@ -17,7 +17,7 @@ public final class CommandList {
 
     private static final List<Section> SECTIONS =
             List.of(
-                    new Section("setup", "demo setup invite join apply import"),
+                    new Section("setup", "demo setup invite join apply config import"),
                     new Section(
                             "monitoring",
                             "status explain events moves log audit ha-info server-info"),

@@ -192,6 +192,17 @@ public final class NodeClient {
         }
     }
 
+    /** Posts without a body, on the condition of an If-Match header. */
+    public JsonNode postIfMatch(String path, String condition) {
+        return call(
+                "POST",
+                path,
+                HttpRequest.BodyPublishers.noBody(),
+                "application/json",
+                "If-Match",
+                condition);
+    }
+
     /** Posts a file. */
     public JsonNode upload(String path, HttpRequest.BodyPublisher file) {
         return call("POST", path, file, "application/octet-stream");

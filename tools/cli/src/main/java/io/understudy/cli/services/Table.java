@@ -5,11 +5,11 @@ import io.understudy.cli.text.Columns;
 import java.util.List;
 
 /** Prints rows of equal length in aligned columns. */
-final class Table {
+public final class Table {
 
     private Table() {}
 
-    static void print(Console console, List<List<String>> rows) {
+    public static void print(Console console, List<List<String>> rows) {
         int[] widths = new int[rows.get(0).size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {

@@ -91,6 +91,21 @@ class HelpTest {
         assertTrue(terminal.out().contains("Usage: understudy " + command), terminal.out());
     }
 
+    @ParameterizedTest
+    @CsvSource({"''", "status", "config diff", "backup"})
+    void helpCommandPrintsTheSameAsTheOption(String command) {
+        terminal.run((command + " --help").strip().split(" ", -1));
+        String expected = terminal.out();
+        assertEquals(ExitCode.DONE, terminal.run(("help " + command).strip().split(" ", -1)));
+        assertEquals(expected, terminal.out());
+    }
+
+    @Test
+    void helpForAnUnknownCommandSuggestsOne() {
+        assertEquals(ExitCode.USAGE, terminal.run("help", "config", "rolback"));
+        assertTrue(terminal.err().contains("Did you mean rollback?"), terminal.err());
+    }
+
     private static List<String> names(String pattern, String text) {
         Matcher lines = Pattern.compile(pattern, Pattern.MULTILINE).matcher(text);
         return lines.results().map(found -> found.group(1)).sorted().toList();

@@ -1,5 +1,7 @@
 package io.understudy.core.config.change;
 
+import io.understudy.core.config.database.ColdDatabase;
+import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -24,6 +26,8 @@ public record ChangeEffect(Kind kind, String instance, String name) {
         SERVICE_WAITS(false),
         /** The database does not listen at the instance's first address until it moves. */
         DATABASE_WAITS(false),
+        /** The database gets no more scheduled backups. */
+        BACKUP_ENDS(false),
         /** The service was removed from the configuration and is stopped at once. */
         SERVICE_ENDS(true),
         /** The instance is stopped at once on both nodes, and its copies are set aside. */
@@ -78,6 +82,11 @@ public record ChangeEffect(Kind kind, String instance, String name) {
                 effects.add(new ChangeEffect(Kind.SERVICE_ENDS, instance, service.name()));
             } else if (service.kind().isStarted() && !newer.orElseThrow().runsLike(service)) {
                 effects.add(new ChangeEffect(Kind.SERVICE_WAITS, instance, service.name()));
+            }
+        }
+        for (ColdDatabase database : old.copies().map(CopyPlan::databases).orElse(List.of())) {
+            if (now.copies().flatMap(plan -> plan.database(database.name())).isEmpty()) {
+                effects.add(new ChangeEffect(Kind.BACKUP_ENDS, instance, database.name()));
             }
         }
         if (old.addresses().isEmpty() != now.addresses().isEmpty()) {
