@@ -1,9 +1,11 @@
 package io.understudy.ejb.devices;
 
 import io.understudy.ejb.devices.view.InventoryFilter;
+import io.understudy.ejb.management.AddressSortKey;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Jdbc;
 import io.understudy.ejb.management.ServiceDatabase;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,15 +50,26 @@ public class InventoryRepository {
                         InventoryDeviceEntity.class, id, LockModeType.PESSIMISTIC_WRITE));
     }
 
-    /** Returns a page of the matching devices, ordered by name. */
-    public List<InventoryDeviceEntity> search(InventoryFilter filter, int offset, int limit) {
+    /** Returns a page of the matching devices. */
+    public List<InventoryDeviceEntity> search(
+            InventoryFilter filter, SortOrder order, int offset, int limit) {
         return query(
-                        "SELECT d " + MATCHING + "ORDER BY LOWER(d.name), d.id",
+                        "SELECT d " + MATCHING + order.orderBy(sortKeys(order)),
                         InventoryDeviceEntity.class,
                         filter)
                 .setFirstResult(offset)
                 .setMaxResults(limit)
                 .getResultList();
+    }
+
+    private static List<String> sortKeys(SortOrder order) {
+        return switch (order.column()) {
+            case "address" -> List.of(AddressSortKey.of("d.address"), "d.address", "d.id");
+            case "kind" -> List.of("d.kind", "d.softwareVersion", "d.id");
+            case "group" -> List.of("LOWER(d.groupName)", "LOWER(d.name)", "d.id");
+            case "state" -> List.of("d.state", "LOWER(d.name)", "d.id");
+            default -> List.of("LOWER(d.name)", "d.id");
+        };
     }
 
     public int count(InventoryFilter filter) {

@@ -9,6 +9,7 @@ import io.understudy.ejb.devices.view.InventoryRequest;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldReader;
@@ -33,16 +34,16 @@ public class InventoryService {
     public record DeviceUpdate(InventoryDevice before, InventoryDevice after) {}
 
     /**
-     * Returns a page of devices, ordered by name.
+     * Returns a page of devices.
      *
      * @param cursor {@code next} of the previous page; null or empty for the first
      */
     @ReadOnly
-    public InventoryDevices list(InventoryFilter filter, String cursor, int limit)
+    public InventoryDevices list(InventoryFilter filter, SortOrder order, String cursor, int limit)
             throws ServiceException {
         int offset = cursor != null && cursor.matches("\\d{1,9}") ? Integer.parseInt(cursor) : 0;
         int total = devices.count(filter);
-        List<InventoryDevice> page = views(devices.search(filter, offset, limit));
+        List<InventoryDevice> page = views(devices.search(filter, order, offset, limit));
         int end = offset + page.size();
         return new InventoryDevices(page, total, end < total ? Integer.toString(end) : "");
     }

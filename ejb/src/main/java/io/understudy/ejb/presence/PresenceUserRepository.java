@@ -3,12 +3,15 @@ package io.understudy.ejb.presence;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Jdbc;
 import io.understudy.ejb.management.ServiceDatabase;
+import io.understudy.ejb.management.SortCursor;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
 import io.understudy.presence.home.HomeBook;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.TypedQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,20 +31,41 @@ public class PresenceUserRepository {
         return Optional.ofNullable(entityManager.find(PresenceUserEntity.class, name));
     }
 
-    /** Returns a page by name, detached so that an export does not accumulate its pages. */
-    public List<PresenceUserEntity> search(String text, String home, String after, int limit) {
+    /** Returns a page, detached so that an export does not accumulate its pages. */
+    public List<PresenceUserEntity> search(
+            String text, String home, SortOrder order, String after, int limit) {
+        List<String> keys = isByHome(order) ? List.of("u.home", "u.name") : List.of("u.name");
+        List<Object> last = position(order, after);
+        String jpql =
+                "SELECT u"
+                        + MATCHING
+                        + (last.isEmpty() ? "" : order.andAfter(keys))
+                        + order.orderBy(keys);
+        TypedQuery<PresenceUserEntity> query =
+                entityManager.createQuery(jpql, PresenceUserEntity.class);
+        SortOrder.bind(query, last);
         List<PresenceUserEntity> page =
-                entityManager
-                        .createQuery(
-                                "SELECT u" + MATCHING + " AND u.name > :after ORDER BY u.name",
-                                PresenceUserEntity.class)
-                        .setParameter("text", text)
+                query.setParameter("text", text)
                         .setParameter("home", home)
-                        .setParameter("after", after)
                         .setMaxResults(limit)
                         .getResultList();
         page.forEach(entityManager::detach);
         return page;
+    }
+
+    static String cursorAfter(PresenceUserEntity user, SortOrder order) {
+        return isByHome(order) ? SortCursor.write(user.home(), user.name()) : user.name();
+    }
+
+    private static List<Object> position(SortOrder order, String after) {
+        if (isByHome(order)) {
+            return SortCursor.read(after, home -> home, name -> name);
+        }
+        return after.isEmpty() ? List.of() : List.of(after);
+    }
+
+    private static boolean isByHome(SortOrder order) {
+        return order.column().equals("home");
     }
 
     public long count(String text, String home) {

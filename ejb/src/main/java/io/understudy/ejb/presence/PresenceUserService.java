@@ -4,6 +4,7 @@ import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.ServiceRegistry;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
@@ -31,15 +32,15 @@ public class PresenceUserService {
 
     /** Returns a page of the users whose names contain a text; an empty home matches any. */
     @ReadOnly
-    public PresenceUsers search(String text, String home, String after, int limit)
+    public PresenceUsers search(String text, String home, SortOrder order, String after, int limit)
             throws ServiceException {
         String wanted = key(text);
-        List<PresenceUserEntity> found = users.search(wanted, home, after, limit + 1);
+        List<PresenceUserEntity> found = users.search(wanted, home, order, after, limit + 1);
         boolean more = found.size() > limit;
         return new PresenceUsers(
                 views(more ? found.subList(0, limit) : found),
                 users.count(wanted, home),
-                more ? found.get(limit - 1).name() : "");
+                more ? PresenceUserRepository.cursorAfter(found.get(limit - 1), order) : "");
     }
 
     public PresenceUser create(
@@ -75,7 +76,7 @@ public class PresenceUserService {
         String after = "";
         List<PresenceUserEntity> page;
         do {
-            page = users.search("", "", after, EXPORT_PAGE);
+            page = users.search("", "", SortOrder.of("name"), after, EXPORT_PAGE);
             for (PresenceUserEntity user : page) {
                 table.add(
                         List.of(

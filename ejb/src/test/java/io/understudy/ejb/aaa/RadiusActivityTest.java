@@ -17,6 +17,7 @@ import io.understudy.ejb.aaa.user.NetworkUser;
 import io.understudy.ejb.aaa.user.RadiusUserService;
 import io.understudy.ejb.aaa.user.UserRequest;
 import io.understudy.ejb.management.BeanContainer;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,9 +78,9 @@ class RadiusActivityTest extends RadiusBeans {
                         + " (10 + i), now() - i * interval '1 hour', now() - i * interval '1 hour', 600, CASE WHEN i > 7 THEN now()"
                         + " END FROM generate_series(0, 9) i");
 
-        var first = sessions.listOpen("", "", 5);
+        var first = sessions.listOpen("", SortOrder.of("-since"), "", 5);
         assertEquals(8, first.total());
-        var second = sessions.listOpen("", first.next(), 5);
+        var second = sessions.listOpen("", SortOrder.of("-since"), first.next(), 5);
         assertEquals(
                 List.of("user5", "user6", "user7"),
                 second.sessions().stream().map(UserSession::user).toList());
@@ -89,10 +90,20 @@ class RadiusActivityTest extends RadiusBeans {
         assertEquals("10.0.8.4", first.sessions().get(0).device());
         devices.create(new NasRequest("10.0.8.0/24", "floor-2", null, null, "secret", null, null));
         devices.create(new NasRequest("10.0.0.0/8", "campus", null, null, "secret", null, null));
-        assertEquals("floor-2", sessions.listOpen("Campus", "", 5).sessions().get(0).device());
         assertEquals(
-                "user3", sessions.listOpen("00:11:22:33:44:13", "", 5).sessions().get(0).user());
-        assertEquals(1, sessions.listByUser("user9", "", 5).sessions().size());
+                "floor-2",
+                sessions.listOpen("Campus", SortOrder.of("-since"), "", 5)
+                        .sessions()
+                        .get(0)
+                        .device());
+        assertEquals(
+                "user3",
+                sessions.listOpen("00:11:22:33:44:13", SortOrder.of("-since"), "", 5)
+                        .sessions()
+                        .get(0)
+                        .user());
+        assertEquals(
+                1, sessions.listByUser("user9", SortOrder.of("-since"), "", 5).sessions().size());
     }
 
     @Test
@@ -106,7 +117,7 @@ class RadiusActivityTest extends RadiusBeans {
 
         assertEquals("USER", logins.diagnose("202600010001").subject());
 
-        assertEquals(1, sessions.listOpen("202600010001", "", 5).total());
+        assertEquals(1, sessions.listOpen("202600010001", SortOrder.of("-since"), "", 5).total());
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.understudy.ejb.aaa.user.NetworkUser;
 import io.understudy.ejb.aaa.user.RadiusUser;
 import io.understudy.ejb.aaa.user.RadiusUserSheet;
 import io.understudy.ejb.management.BuiltInService;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
 import io.understudy.part.store.BoundSql;
@@ -46,16 +47,16 @@ class RadiusImportTest extends RadiusBeans {
         assertEquals(
                 List.of(9_999, 1, 0),
                 List.of(preview.made(), preview.changed(), preview.faultyRows()));
-        assertEquals(1, users.list(ALL, "", 5).total());
+        assertEquals(1, users.list(ALL, SortOrder.of("name"), "", 5).total());
         SheetReport done = importUsers(table, "li.wei");
-        assertEquals(10_000, users.list(ALL, "", 5).total());
+        assertEquals(10_000, users.list(ALL, SortOrder.of("name"), "", 5).total());
         assertEquals(10_000, importUsers(table, "").same());
         assertEquals(List.of("staff"), users.find("u7").orElseThrow().groups(), "no such column");
 
         users.update("u9", user("u9", "of his own", null));
         PastImport undone = imports.undo(BuiltInService.AAA, done.id());
         assertEquals(1, undone.left(), "what was changed since stays");
-        assertEquals(2, users.list(ALL, "", 5).total());
+        assertEquals(2, users.list(ALL, SortOrder.of("name"), "", 5).total());
         assertEquals("40", users.find("u7").orElseThrow().vlan());
     }
 
@@ -104,7 +105,7 @@ class RadiusImportTest extends RadiusBeans {
                         new SheetFault(4, "name", "TWICE", "ann")),
                 report.faults());
         assertEquals(0, report.id());
-        assertEquals(0, users.list(ALL, "", 5).total());
+        assertEquals(0, users.list(ALL, SortOrder.of("name"), "", 5).total());
     }
 
     @Test
@@ -207,7 +208,7 @@ class RadiusImportTest extends RadiusBeans {
                         "6 name EXTRA_CELLS"),
                 faults(report));
         assertFalse(report.toString().matches(".*(1\\.23457|41q).*"), report::toString);
-        assertEquals(0, users.list(ALL, "", 5).total());
+        assertEquals(0, users.list(ALL, SortOrder.of("name"), "", 5).total());
     }
 
     @Test
@@ -264,7 +265,7 @@ class RadiusImportTest extends RadiusBeans {
         assertEquals(missing, report.faults());
         assertEquals(missing, importUsers("name,Kennwort\n\n202600010002,x\n", "li.wei").faults());
         assertThrows(ServiceException.class, () -> users.create(user("202600010002", null, null)));
-        assertEquals(0, users.list(ALL, "", 5).total());
+        assertEquals(0, users.list(ALL, SortOrder.of("name"), "", 5).total());
 
         importUsers("账号,初始密码,用户组\n202600010003,Maple-77x,students\n", "li.wei");
         NetworkUser student = users.find("202600010003").orElseThrow();

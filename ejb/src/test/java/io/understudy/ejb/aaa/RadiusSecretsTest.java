@@ -12,6 +12,7 @@ import io.understudy.aaa.store.SecretEncryption;
 import io.understudy.aaa.store.TableMaintenance;
 import io.understudy.ejb.aaa.nas.NasRequest;
 import io.understudy.ejb.aaa.nas.NetworkDevice;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import java.nio.file.Files;
@@ -38,8 +39,13 @@ class RadiusSecretsTest extends RadiusBeans {
                 id, new NasRequest("10.0.8.0/24", "floor-3", "h3c", "yes", null, null, null));
         assertEquals(stored, radius.query("SELECT secret FROM nas"));
         assertThrows(ServiceException.class, () -> devices.create(request), "the address is taken");
-        assertEquals("floor-3", devices.list("FLOOR", "", 10).devices().get(0).name());
-        assertEquals(0, devices.list("null", "", 10).total(), "a note that is not there");
+        assertEquals(
+                "floor-3",
+                devices.list("FLOOR", SortOrder.of("name"), "", 10).devices().get(0).name());
+        assertEquals(
+                0,
+                devices.list("null", SortOrder.of("name"), "", 10).total(),
+                "a note that is not there");
     }
 
     @ParameterizedTest
@@ -145,7 +151,7 @@ class RadiusSecretsTest extends RadiusBeans {
         NasRequest request =
                 new NasRequest("10.0.0.1", "a", null, null, "second", null, opened.version());
         NetworkDevice saved = devices.update(opened.id(), request).after();
-        assertEquals(List.of(saved), devices.list("", "", 5).devices());
+        assertEquals(List.of(saved), devices.list("", SortOrder.of("name"), "", 5).devices());
         expect(Kind.EDIT_CONFLICT, () -> devices.update(opened.id(), request));
     }
 
@@ -154,7 +160,7 @@ class RadiusSecretsTest extends RadiusBeans {
         Path moved = Files.move(radius.keyFile(), radius.keyFile().resolveSibling("moved"));
         try {
             expect(Kind.PART_SILENT, () -> users.create(user("ann", "x", null)));
-            assertEquals(0, users.list(ALL, "", 5).total());
+            assertEquals(0, users.list(ALL, SortOrder.of("name"), "", 5).total());
         } finally {
             Files.move(moved, radius.keyFile());
         }

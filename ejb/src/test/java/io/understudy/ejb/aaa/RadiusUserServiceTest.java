@@ -10,6 +10,7 @@ import io.understudy.ejb.aaa.group.GroupPolicyRequest;
 import io.understudy.ejb.aaa.user.NetworkUser;
 import io.understudy.ejb.aaa.user.UserFilter;
 import io.understudy.ejb.aaa.user.UserRequest;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import io.understudy.part.view.SheetFault;
@@ -197,11 +198,16 @@ class RadiusUserServiceTest extends RadiusBeans {
                         + " ('202600010002', 'Access-Accept', '192.0.2.7')");
         assertEquals(
                 List.of("202600010002"),
-                users.list(new UserFilter("", false, true), "", 5).users().stream()
+                users
+                        .list(new UserFilter("", false, true), SortOrder.of("name"), "", 5)
+                        .users()
+                        .stream()
                         .map(u -> u.name())
                         .toList());
         importUsers("name,password,nopassword\n202600010002,Maple-77x,yes\n", "li.wei");
-        assertEquals(0, users.list(new UserFilter("", false, true), "", 5).total());
+        assertEquals(
+                0,
+                users.list(new UserFilter("", false, true), SortOrder.of("name"), "", 5).total());
     }
 
     @Test
@@ -245,7 +251,7 @@ class RadiusUserServiceTest extends RadiusBeans {
     @Test
     void aStaleVersionIsRefusedWhoeverChangedTheUser() throws Exception {
         String first = users.create(user("ann", "x", null)).version();
-        assertEquals(first, users.list(ALL, "", 5).users().get(0).version());
+        assertEquals(first, users.list(ALL, SortOrder.of("name"), "", 5).users().get(0).version());
         assertEquals(first, users.update("ann", user("ann", "x", null)).after().version());
 
         String second = users.update("ann", user("ann", "another", null)).after().version();
@@ -298,10 +304,10 @@ class RadiusUserServiceTest extends RadiusBeans {
     @Test
     void cachedCountsFollowChangesOfOtherTools() throws Exception {
         users.create(user("ann", "x", null));
-        assertEquals(1, users.list(ALL, "", 5).total());
+        assertEquals(1, users.list(ALL, SortOrder.of("name"), "", 5).total());
         assertEquals(1, groups.list().get(0).members());
         radius.query("INSERT INTO radusergroup (username, groupname) VALUES ('bo', 'staff')");
-        assertEquals(2, users.list(ALL, "", 5).total());
+        assertEquals(2, users.list(ALL, SortOrder.of("name"), "", 5).total());
         assertEquals(2, groups.list().get(0).members());
     }
 
@@ -315,7 +321,11 @@ class RadiusUserServiceTest extends RadiusBeans {
                         + " VALUES ('李伟', 'Night shift'), ('deleted', 'Night shift')");
 
         for (String text : List.of("éMI", "伟", "night SHIFT", "0011.22aa.bbcc")) {
-            assertEquals(1, users.list(new UserFilter(text, false, false), "", 5).total(), text);
+            assertEquals(
+                    1,
+                    users.list(new UserFilter(text, false, false), SortOrder.of("name"), "", 5)
+                            .total(),
+                    text);
         }
     }
 
@@ -323,11 +333,32 @@ class RadiusUserServiceTest extends RadiusBeans {
     void aSearchFindsMacAddressesAndUsersWhoHaveOnlyAGroup() throws Exception {
         users.create(user("00:11:22:Aa:bB:cc", "x", "2099-01-01"));
         radius.query("INSERT INTO radusergroup (username, groupname) VALUES ('Zoe', 'lab')");
-        assertEquals(1, users.list(new UserFilter("0011.22aa.bbcc", true, false), "", 5).total());
-        assertEquals(1, users.list(new UserFilter("zo", false, false), "", 5).total());
-        assertEquals(0, users.list(new UserFilter("%", false, false), "", 5).total());
-        assertEquals(0, users.list(new UserFilter("", true, true), "", 5).total());
         assertEquals(
-                "Zoe", users.list(ALL, users.list(ALL, "", 1).next(), 1).users().get(0).name());
+                1,
+                users.list(
+                                new UserFilter("0011.22aa.bbcc", true, false),
+                                SortOrder.of("name"),
+                                "",
+                                5)
+                        .total());
+        assertEquals(
+                1,
+                users.list(new UserFilter("zo", false, false), SortOrder.of("name"), "", 5)
+                        .total());
+        assertEquals(
+                0,
+                users.list(new UserFilter("%", false, false), SortOrder.of("name"), "", 5).total());
+        assertEquals(
+                0, users.list(new UserFilter("", true, true), SortOrder.of("name"), "", 5).total());
+        assertEquals(
+                "Zoe",
+                users.list(
+                                ALL,
+                                SortOrder.of("name"),
+                                users.list(ALL, SortOrder.of("name"), "", 1).next(),
+                                1)
+                        .users()
+                        .get(0)
+                        .name());
     }
 }

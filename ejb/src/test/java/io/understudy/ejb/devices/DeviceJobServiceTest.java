@@ -20,6 +20,7 @@ import io.understudy.ejb.devices.view.InventoryFilter;
 import io.understudy.ejb.devices.view.InventoryRequest;
 import io.understudy.ejb.devices.view.JobDevice;
 import io.understudy.ejb.management.BeanContainer;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -188,7 +189,7 @@ class DeviceJobServiceTest {
         assertEquals(
                 List.of(BOTH.get(1)),
                 inventory
-                        .list(new InventoryFilter("ios-2", "", ""), "", 5)
+                        .list(new InventoryFilter("ios-2", "", ""), SortOrder.of("name"), "", 5)
                         .devices()
                         .get(0)
                         .check()

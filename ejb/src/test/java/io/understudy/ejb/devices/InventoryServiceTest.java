@@ -29,6 +29,7 @@ import io.understudy.ejb.imports.ImportRequest;
 import io.understudy.ejb.imports.ImportService;
 import io.understudy.ejb.management.BeanContainer;
 import io.understudy.ejb.management.BuiltInService;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
 import io.understudy.part.store.Connections;
@@ -188,7 +189,11 @@ class InventoryServiceTest {
                 () -> inventory.create(entry("10.80.1.1;x", "office", null)));
         assertThrows(
                 ServiceException.class, () -> inventory.create(entry("10.80.1.1", "none", null)));
-        assertEquals(0, inventory.list(new InventoryFilter("", "", ""), "", 5).total());
+        assertEquals(
+                0,
+                inventory
+                        .list(new InventoryFilter("", "", ""), SortOrder.of("name"), "", 5)
+                        .total());
     }
 
     private static InventoryRequest renamed(InventoryDevice device, String name) {
@@ -328,12 +333,15 @@ class InventoryServiceTest {
                                 + "10.80.1.2,二楼,,yard,private\n");
         assertEquals(List.of(1, 1), List.of(report.made(), report.changed()), report.toString());
         InventoryDevice second =
-                inventory.list(new InventoryFilter("二楼", "yard", ""), "", 5).devices().get(0);
+                inventory
+                        .list(new InventoryFilter("二楼", "yard", ""), SortOrder.of("name"), "", 5)
+                        .devices()
+                        .get(0);
         assertEquals("SNMP2C", second.key().way());
         assertEquals(
                 "comware-7",
                 inventory
-                        .list(new InventoryFilter("10.80.1.1", "", ""), "", 5)
+                        .list(new InventoryFilter("10.80.1.1", "", ""), SortOrder.of("name"), "", 5)
                         .devices()
                         .get(0)
                         .kind());
@@ -341,7 +349,11 @@ class InventoryServiceTest {
         imports.undo(BuiltInService.DEVICES, report.id());
         assertEquals(
                 "10.80.1.1",
-                inventory.list(new InventoryFilter("", "", ""), "", 5).devices().get(0).name());
+                inventory
+                        .list(new InventoryFilter("", "", ""), SortOrder.of("name"), "", 5)
+                        .devices()
+                        .get(0)
+                        .name());
     }
 
     @Test
@@ -400,14 +412,22 @@ class InventoryServiceTest {
                         false),
                 key(
                         inventory
-                                .list(new InventoryFilter("汇聚-2", "", ""), "", 5)
+                                .list(
+                                        new InventoryFilter("汇聚-2", "", ""),
+                                        SortOrder.of("name"),
+                                        "",
+                                        5)
                                 .devices()
                                 .get(0)
                                 .id()));
         assertEquals(2, importCsv(table).same());
 
         assertEquals(0, imports.undo(BuiltInService.DEVICES, report.id()).left());
-        assertEquals(1, inventory.list(new InventoryFilter("", "", ""), "", 5).total());
+        assertEquals(
+                1,
+                inventory
+                        .list(new InventoryFilter("", "", ""), SortOrder.of("name"), "", 5)
+                        .total());
         assertEquals(null, inventory.find(known).port());
     }
 
@@ -418,7 +438,10 @@ class InventoryServiceTest {
                         + "10.80.1.2,ops,hall-2, , \n");
         assertEquals(
                 List.of("hall-1 SNMP2C", "hall-2 "),
-                inventory.list(new InventoryFilter("", "", ""), "", 5).devices().stream()
+                inventory
+                        .list(new InventoryFilter("", "", ""), SortOrder.of("name"), "", 5)
+                        .devices()
+                        .stream()
                         .map(device -> device.name() + " " + device.key().way())
                         .toList());
         assertEquals(

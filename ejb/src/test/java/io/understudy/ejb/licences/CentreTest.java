@@ -19,6 +19,7 @@ import io.understudy.ejb.licences.pair.ClassRuleView;
 import io.understudy.ejb.licences.pair.PairLicenceService;
 import io.understudy.ejb.licences.server.ServerNameRequest;
 import io.understudy.ejb.management.BuiltInService;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.client.LicenceClient;
 import io.understudy.licences.wire.ProductRefusal;
@@ -202,7 +203,8 @@ class CentreTest {
                     "licences-centre-silent",
                     refusal(() -> stranger.synchronisation().synchronise()),
                     "an invitation is good for one");
-            assertEquals(0, stranger.accounts().list(ROOT, "", "", 50).total());
+            assertEquals(
+                    0, stranger.accounts().list(ROOT, "", SortOrder.of("name"), "", 50).total());
         }
         assertEquals("licences-site-entitled", refusal(() -> centre.sites().remove(1)));
         invitation("campus");
@@ -392,8 +394,16 @@ class CentreTest {
         }
         assertTrue(site.export("accounts").contains("\"'=销售部\""));
         assertTrue(site.export("usage").contains("\"Router\",\"0\",\"0\",\"1000\""));
-        JsonNode page = json(site.accounts().list(ROOT, "", "", 1));
-        JsonNode next = json(site.accounts().list(ROOT, "", page.get("next").asText(), 1));
+        JsonNode page = json(site.accounts().list(ROOT, "", SortOrder.of("name"), "", 1));
+        JsonNode next =
+                json(
+                        site.accounts()
+                                .list(
+                                        ROOT,
+                                        "",
+                                        SortOrder.of("name"),
+                                        page.get("next").asText(),
+                                        1));
         assertNotEquals(page.at("/accounts/0/name"), next.at("/accounts/0/name"));
         assertEquals("", next.get("next").asText());
 
@@ -401,6 +411,6 @@ class CentreTest {
                 1,
                 site.bean(ImportService.class).undo(BuiltInService.LICENCES, made).left(),
                 "the account with an entitlement stays");
-        assertEquals(1, site.accounts().list(ROOT, "", "", 50).total());
+        assertEquals(1, site.accounts().list(ROOT, "", SortOrder.of("name"), "", 50).total());
     }
 }

@@ -27,6 +27,7 @@ import io.understudy.ejb.licences.server.ServerNameRequest;
 import io.understudy.ejb.licences.server.SynchronisationService;
 import io.understudy.ejb.licences.sheet.LicenceExportService;
 import io.understudy.ejb.management.BeanContainer;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.licences.bench.LicenceDaemon;
 import io.understudy.licences.view.BroughtFile;
 import io.understudy.part.control.ServiceException;
@@ -115,7 +116,7 @@ public final class LicenceBench extends LicenceDaemon {
 
     /** Returns the first account that matches a name; a missing node if there is none. */
     public JsonNode named(String name) throws ServiceException {
-        return json(accounts().list(ROOT, name, "", 1)).at("/accounts/0");
+        return json(accounts().list(ROOT, name, SortOrder.of("name"), "", 1)).at("/accounts/0");
     }
 
     /** Saves an entitlement for the product Router, without a term. */

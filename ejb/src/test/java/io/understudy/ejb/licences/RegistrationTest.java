@@ -16,6 +16,7 @@ import io.understudy.ejb.licences.account.LicenceAccountRequest;
 import io.understudy.ejb.licences.account.RegistrationTokenRequest;
 import io.understudy.ejb.licences.registration.ListedRegistrations;
 import io.understudy.ejb.licences.registration.RegistrationFilter;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.client.LicenceClient;
 import io.understudy.licences.wire.ProductProblem;
@@ -130,7 +131,12 @@ class RegistrationTest {
 
     private JsonNode listed() throws Exception {
         return json(server.registrations()
-                        .list(ROOT, new RegistrationFilter(Long.toString(account), "", ""), "", 50))
+                        .list(
+                                ROOT,
+                                new RegistrationFilter(Long.toString(account), "", ""),
+                                SortOrder.of("product"),
+                                "",
+                                50))
                 .get("registrations");
     }
 
@@ -474,11 +480,16 @@ class RegistrationTest {
         register(name, token);
         AccountCaller ann = new AccountCaller("ann-" + name, "", Instant.EPOCH, false);
         RegistrationTokenRequest order = new RegistrationTokenRequest("", "", 1, 1);
-        assertEquals(0, server.accounts().list(ann, "", "", 50).total());
+        assertEquals(0, server.accounts().list(ann, "", SortOrder.of("name"), "", 50).total());
         assertEquals(
                 0,
                 server.registrations()
-                        .list(ann, new RegistrationFilter("", "", ""), "", 50)
+                        .list(
+                                ann,
+                                new RegistrationFilter("", "", ""),
+                                SortOrder.of("product"),
+                                "",
+                                50)
                         .total());
         assertEquals("part-no-number", refusal(() -> server.accounts().get(ann, account)));
         ServiceException hidden =
@@ -486,11 +497,16 @@ class RegistrationTest {
                         ServiceException.class, () -> server.registrations().remove(ann, name));
         assertEquals(List.of(name), hidden.values(), "the error does not name the account");
         server.assign(ROOT, account, ann.name(), "viewer");
-        assertEquals(1, server.accounts().list(ann, "", "", 50).total());
+        assertEquals(1, server.accounts().list(ann, "", SortOrder.of("name"), "", 50).total());
         assertEquals(
                 1,
                 server.registrations()
-                        .list(ann, new RegistrationFilter("", "", ""), "", 50)
+                        .list(
+                                ann,
+                                new RegistrationFilter("", "", ""),
+                                SortOrder.of("product"),
+                                "",
+                                50)
                         .total());
         assertEquals("licences-role", refusal(() -> server.tokens().create(ann, account, order)));
         assertEquals("licences-role", refusal(() -> server.registrations().remove(ann, name)));
@@ -536,7 +552,8 @@ class RegistrationTest {
         List<String> paged = new ArrayList<>();
         String after = "";
         for (int i = 0; i < 5; i++) {
-            ListedRegistrations page = server.registrations().list(ROOT, filter, after, 500);
+            ListedRegistrations page =
+                    server.registrations().list(ROOT, filter, SortOrder.of("product"), after, 500);
             page.registrations().forEach(one -> paged.add(one.identity()));
             after = page.next();
         }

@@ -2,6 +2,7 @@ package io.understudy.ejb.presence;
 
 import static io.understudy.ejb.presence.PresenceBench.until;
 
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
@@ -49,7 +50,8 @@ final class ChatPair implements AutoCloseable {
         }
         streams.clear();
         bench.whole();
-        for (PresenceUser user : bench.users().search("", "", "", 50).users()) {
+        for (PresenceUser user :
+                bench.users().search("", "", SortOrder.of("name"), "", 50).users()) {
             bench.users().remove(user.name());
         }
         // A report may be a second old, and so from before the last test.

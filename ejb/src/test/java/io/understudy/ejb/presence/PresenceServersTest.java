@@ -17,6 +17,7 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import io.understudy.ejb.imports.ImportService;
 import io.understudy.ejb.management.BuiltInService;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.part.view.SheetReport;
@@ -157,7 +158,7 @@ class PresenceServersTest {
             assertFalse(stream.authenticate("user3", "password-4"));
             assertTrue(stream.authenticate("user3", "password-3"));
         }
-        for (PresenceUser user : bench.users().search("", A, "", 4).users()) {
+        for (PresenceUser user : bench.users().search("", A, SortOrder.of("name"), "", 4).users()) {
             bench.users().remove(user.name());
         }
         assertEquals(List.of(3L, 3L), homed());
@@ -181,7 +182,7 @@ class PresenceServersTest {
                 "TOO_SHORT",
                 () -> bench.users().create("new", new PresenceUserRequest("short", null, null)));
         assertRefused("UNKNOWN", () -> bench.add("new", "nowhere"));
-        assertEquals(1, bench.users().search("", "", "", 50).total());
+        assertEquals(1, bench.users().search("", "", SortOrder.of("name"), "", 50).total());
     }
 
     @Test

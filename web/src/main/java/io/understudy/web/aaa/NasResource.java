@@ -9,10 +9,12 @@ import io.understudy.ejb.aaa.nas.NasRequest;
 import io.understudy.ejb.aaa.nas.NasService;
 import io.understudy.ejb.aaa.nas.NetworkDevice;
 import io.understudy.ejb.aaa.nas.NetworkDevices;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.part.CsvExport;
+import io.understudy.web.part.SortParameter;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -52,9 +54,13 @@ public class NasResource {
             @Parameter(description = "Part of the address, name or note") @QueryParam("text")
                     String text,
             @Parameter(description = AaaParameters.AFTER) @QueryParam("after") String after,
-            @Parameter(description = AaaParameters.LIMIT) @QueryParam("limit") String limit)
+            @Parameter(description = AaaParameters.LIMIT) @QueryParam("limit") String limit,
+            @Parameter(description = SortParameter.DESCRIPTION + "name (default), address")
+                    @QueryParam("sort")
+                    String sort)
             throws RefusedException, ServiceException {
-        return devices.list(orEmpty(text), orEmpty(after), pageSize(limit));
+        SortOrder order = SortParameter.parse(sort, "name", "address");
+        return devices.list(orEmpty(text), order, orEmpty(after), pageSize(limit));
     }
 
     /** Exports all RADIUS clients as CSV. */

@@ -7,9 +7,11 @@ import io.understudy.ejb.aaa.activity.RadiusSessionService;
 import io.understudy.ejb.aaa.activity.SessionAnswer;
 import io.understudy.ejb.aaa.activity.SessionChangeRequest;
 import io.understudy.ejb.aaa.activity.UserSessions;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.web.audit.AuditNote;
+import io.understudy.web.part.SortParameter;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
@@ -51,11 +53,18 @@ public class RadiusSessionResource {
                     @QueryParam("user")
                     String user,
             @Parameter(description = AaaParameters.AFTER) @QueryParam("after") String after,
-            @Parameter(description = AaaParameters.LIMIT) @QueryParam("limit") String limit)
+            @Parameter(description = AaaParameters.LIMIT) @QueryParam("limit") String limit,
+            @Parameter(
+                            description =
+                                    SortParameter.DESCRIPTION
+                                            + "-since (default), user, address, traffic")
+                    @QueryParam("sort")
+                    String sort)
             throws RefusedException, ServiceException {
+        SortOrder order = SortParameter.parse(sort, "-since", "user", "address", "traffic");
         return orEmpty(user).isEmpty()
-                ? sessions.listOpen(orEmpty(text), orEmpty(after), pageSize(limit))
-                : sessions.listByUser(user, orEmpty(after), pageSize(limit));
+                ? sessions.listOpen(orEmpty(text), order, orEmpty(after), pageSize(limit))
+                : sessions.listByUser(user, order, orEmpty(after), pageSize(limit));
     }
 
     /** Disconnects a session. */

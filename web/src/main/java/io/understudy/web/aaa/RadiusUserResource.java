@@ -11,11 +11,13 @@ import io.understudy.ejb.aaa.user.NetworkUsers;
 import io.understudy.ejb.aaa.user.RadiusUserService;
 import io.understudy.ejb.aaa.user.UserFilter;
 import io.understudy.ejb.aaa.user.UserRequest;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.part.CsvExport;
+import io.understudy.web.part.SortParameter;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
@@ -65,14 +67,18 @@ public class RadiusUserResource {
                     @QueryParam("unverified")
                     String unverified,
             @Parameter(description = AaaParameters.AFTER) @QueryParam("after") String after,
-            @Parameter(description = AaaParameters.LIMIT) @QueryParam("limit") String limit)
+            @Parameter(description = AaaParameters.LIMIT) @QueryParam("limit") String limit,
+            @Parameter(description = SortParameter.DESCRIPTION + "name (default)")
+                    @QueryParam("sort")
+                    String sort)
             throws RefusedException, ServiceException {
+        SortOrder order = SortParameter.parse(sort, "name");
         UserFilter filter =
                 new UserFilter(
                         orEmpty(text),
                         Malformed.flag("guests", guests),
                         Malformed.flag("unverified", unverified));
-        return users.list(filter, orEmpty(after), pageSize(limit));
+        return users.list(filter, order, orEmpty(after), pageSize(limit));
     }
 
     /** Exports all users as CSV. */

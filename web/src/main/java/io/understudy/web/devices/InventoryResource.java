@@ -8,11 +8,13 @@ import io.understudy.ejb.devices.view.InventoryDevices;
 import io.understudy.ejb.devices.view.InventoryFilter;
 import io.understudy.ejb.devices.view.InventoryRequest;
 import io.understudy.ejb.devices.view.KnownKind;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.part.CsvExport;
+import io.understudy.web.part.SortParameter;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
@@ -64,10 +66,17 @@ public class InventoryResource {
             @Parameter(description = "'next' of the previous page") @QueryParam("after")
                     String after,
             @Parameter(description = "The page size, 1 to 500; default 50") @QueryParam("limit")
-                    String limit)
+                    String limit,
+            @Parameter(
+                            description =
+                                    SortParameter.DESCRIPTION
+                                            + "name (default), address, kind, group, state")
+                    @QueryParam("sort")
+                    String sort)
             throws RefusedException, ServiceException {
+        SortOrder order = SortParameter.parse(sort, "name", "address", "kind", "group", "state");
         int pageSize = (int) Malformed.number("limit", limit, 1, MAX_PAGE_SIZE, DEFAULT_PAGE_SIZE);
-        return inventory.list(new InventoryFilter(text, group, state), after, pageSize);
+        return inventory.list(new InventoryFilter(text, group, state), order, after, pageSize);
     }
 
     @GET

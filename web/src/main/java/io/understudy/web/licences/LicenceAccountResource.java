@@ -14,6 +14,7 @@ import io.understudy.ejb.licences.account.LicenceAccounts;
 import io.understudy.ejb.licences.account.RegistrationTokenRequest;
 import io.understudy.ejb.licences.account.RegistrationTokenService;
 import io.understudy.ejb.licences.server.LicenceSiteService;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.licences.view.LicenceFile;
 import io.understudy.licences.view.RegistrationToken;
 import io.understudy.node.face.RefusedException;
@@ -22,6 +23,7 @@ import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.part.PageSize;
+import io.understudy.web.part.SortParameter;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -70,12 +72,17 @@ public class LicenceAccountResource {
                     @QueryParam("after")
                     String after,
             @Parameter(description = "The page size, 1 to 500; default: 50") @QueryParam("limit")
-                    String limit)
+                    String limit,
+            @Parameter(description = SortParameter.DESCRIPTION + "name (default)")
+                    @QueryParam("sort")
+                    String sort)
             throws RefusedException, ServiceException {
+        SortOrder order = SortParameter.parse(sort, "name");
         int size = (int) PageSize.limit(limit);
         return accounts.list(
                 callers.of(security),
                 Objects.toString(text, ""),
+                order,
                 Objects.toString(after, ""),
                 size);
     }

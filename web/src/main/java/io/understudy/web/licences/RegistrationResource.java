@@ -4,10 +4,12 @@ import io.understudy.ejb.licences.registration.ListedRegistrations;
 import io.understudy.ejb.licences.registration.RegistrationFilter;
 import io.understudy.ejb.licences.registration.RegistrationService;
 import io.understudy.ejb.licences.registration.RemovedRegistration;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.text.Phrase;
 import io.understudy.web.part.PageSize;
+import io.understudy.web.part.SortParameter;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
@@ -51,8 +53,16 @@ public class RegistrationResource {
                     @QueryParam("after")
                     String after,
             @Parameter(description = "The page size, 1 to 500; default: 50") @QueryParam("limit")
-                    String limit)
+                    String limit,
+            @Parameter(
+                            description =
+                                    SortParameter.DESCRIPTION
+                                            + "product (default), host, account, used, seen, state")
+                    @QueryParam("sort")
+                    String sort)
             throws RefusedException, ServiceException {
+        SortOrder order =
+                SortParameter.parse(sort, "product", "host", "account", "used", "seen", "state");
         if (state != null && !List.of("", "ACTIVE", "LAPSED", "LEFT").contains(state)) {
             throw Malformed.value("state", state, Phrase.of("write", "ACTIVE, LAPSED, LEFT"));
         }
@@ -60,6 +70,7 @@ public class RegistrationResource {
         return registrations.list(
                 callers.of(security),
                 new RegistrationFilter(account, state, text),
+                order,
                 Objects.toString(after, ""),
                 size);
     }

@@ -2,6 +2,7 @@ package io.understudy.web.presence;
 
 import io.understudy.ejb.imports.ImportService;
 import io.understudy.ejb.management.BuiltInService;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.ejb.presence.PresenceUser;
 import io.understudy.ejb.presence.PresenceUserRequest;
 import io.understudy.ejb.presence.PresenceUserService;
@@ -15,6 +16,7 @@ import io.understudy.web.json.TakesFile;
 import io.understudy.web.part.CsvExport;
 import io.understudy.web.part.PageSize;
 import io.understudy.web.part.SheetOptions;
+import io.understudy.web.part.SortParameter;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
@@ -65,9 +67,13 @@ public class PresenceUserResource {
                     String home,
             @QueryParam("after") @DefaultValue("") String after,
             @Parameter(description = "At most so many, 1 to 500, usually 50") @QueryParam("limit")
-                    String limit)
+                    String limit,
+            @Parameter(description = SortParameter.DESCRIPTION + "name (default), home")
+                    @QueryParam("sort")
+                    String sort)
             throws RefusedException, ServiceException {
-        return users.search(text, home, after, (int) PageSize.limit(limit));
+        SortOrder order = SortParameter.parse(sort, "name", "home");
+        return users.search(text, home, order, after, (int) PageSize.limit(limit));
     }
 
     /** Adds a user. */

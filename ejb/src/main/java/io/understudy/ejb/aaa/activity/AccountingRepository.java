@@ -5,6 +5,7 @@ import io.understudy.aaa.packet.MacAddress;
 import io.understudy.ejb.aaa.nas.NasRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.ServiceDatabase;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -12,7 +13,6 @@ import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,20 +43,22 @@ public class AccountingRepository {
     @Inject private NasRepository nas;
 
     /** Returns a page of the open sessions that match a user, MAC address, IP address or NAS. */
-    public UserSessions findOpen(String text, String after, int limit) throws ServiceException {
+    public UserSessions findOpen(String text, SortOrder order, String after, int limit)
+            throws ServiceException {
         ReportQuery from =
                 ReportQuery.of(FROM + " acctstoptime IS NULL AND").append(matching(text));
         long total = ReportQuery.of("SELECT count(*)").append(from).count(entityManager);
-        return page(from, total, after, limit);
+        return page(from, total, order, after, limit);
     }
 
     /** Returns a page of a user's sessions of the last 90 days. */
-    public UserSessions findByUser(String user, String after, int limit) throws ServiceException {
+    public UserSessions findByUser(String user, SortOrder order, String after, int limit)
+            throws ServiceException {
         List<String> names = MacAddress.read(user).map(MacAddress::spellings).orElse(List.of(user));
         ReportQuery from =
                 ReportQuery.of(FROM + " username = ANY (?)", names)
                         .append("AND acctstarttime > now() - interval '90 days'");
-        return page(from, NOT_COUNTED, after, limit);
+        return page(from, NOT_COUNTED, order, after, limit);
     }
 
     private ReportQuery matching(String text) {
@@ -76,20 +78,21 @@ public class AccountingRepository {
                 .append("OR nasipaddress <<= ANY (?::inet[]))", nas.rangesOf(text));
     }
 
-    private UserSessions page(ReportQuery from, long total, String after, int limit)
+    private UserSessions page(
+            ReportQuery from, long total, SortOrder order, String after, int limit)
             throws ServiceException {
         Function<String, Optional<String>> nasNames = nas.namesByAddress();
+        SessionColumn column = SessionColumn.of(order);
         List<UserSession> sessions =
                 ReportQuery.of(COLUMNS)
                         .append(from)
-                        .page("acctstarttime", "radacctid", after, limit)
+                        .append(column.page(order, after, limit))
                         .list(entityManager, row -> session(row, nasNames));
         if (sessions.size() < limit) {
             return new UserSessions(sessions, total, "");
         }
         UserSession last = sessions.get(limit - 1);
-        return new UserSessions(
-                sessions, total, new TimeCursor(Instant.parse(last.since()), last.id()).toString());
+        return new UserSessions(sessions, total, column.cursorAfter(last));
     }
 
     private static UserSession session(ResultSet row, Function<String, Optional<String>> nasNames)

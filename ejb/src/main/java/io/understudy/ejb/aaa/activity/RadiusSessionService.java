@@ -7,6 +7,7 @@ import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.ServiceTransactions;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -33,19 +34,21 @@ public class RadiusSessionService {
     @Inject private ServiceTransactions transactions;
 
     /**
-     * Returns a page of open sessions, newest first.
+     * Returns a page of open sessions.
      *
      * @param text part of a user name, a MAC or IP address, or a NAS; empty for all
      */
     @ReadOnly
-    public UserSessions listOpen(String text, String after, int limit) throws ServiceException {
-        return sessions.findOpen(text.strip(), after, limit);
+    public UserSessions listOpen(String text, SortOrder order, String after, int limit)
+            throws ServiceException {
+        return sessions.findOpen(text.strip(), order, after, limit);
     }
 
-    /** Returns a page of one user's open and closed sessions, newest first. */
+    /** Returns a page of one user's open and closed sessions. */
     @ReadOnly
-    public UserSessions listByUser(String user, String after, int limit) throws ServiceException {
-        return sessions.findByUser(user.strip(), after, limit);
+    public UserSessions listByUser(String user, SortOrder order, String after, int limit)
+            throws ServiceException {
+        return sessions.findByUser(user.strip(), order, after, limit);
     }
 
     /** Disconnects a session, and waits for the answer of its NAS. */

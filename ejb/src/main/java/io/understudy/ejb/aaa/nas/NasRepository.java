@@ -1,9 +1,11 @@
 package io.understudy.ejb.aaa.nas;
 
 import io.understudy.aaa.packet.AddressRange;
+import io.understudy.ejb.management.AddressSortKey;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Jdbc;
 import io.understudy.ejb.management.ServiceDatabase;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
@@ -35,9 +37,13 @@ public class NasRepository {
     }
 
     /** Returns a page of the entries whose address, name or note contains a text. */
-    public List<Nas> search(String text, int offset, int limit) {
+    public List<Nas> search(String text, SortOrder order, int offset, int limit) {
+        List<String> keys =
+                order.column().equals("address")
+                        ? List.of(AddressSortKey.of("n.address"), "n.address", "n.id")
+                        : List.of("LOWER(n.name)", "n.id");
         return entityManager
-                .createQuery("SELECT n" + MATCHING + " ORDER BY LOWER(n.name), n.id", Nas.class)
+                .createQuery("SELECT n" + MATCHING + order.orderBy(keys), Nas.class)
                 .setParameter("text", text)
                 .setFirstResult(offset)
                 .setMaxResults(limit)

@@ -6,6 +6,7 @@ import io.understudy.ejb.aaa.rule.RadiusFields;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
@@ -24,17 +25,18 @@ public class NasService {
     @Inject private RadiusConfiguration configuration;
 
     /**
-     * Returns a page of entries, sorted by name.
+     * Returns a page of entries.
      *
      * @param text part of the address, name or note; empty for all
      * @param after the cursor of the previous page; empty for the first page
      */
     @ReadOnly
-    public NetworkDevices list(String text, String after, int limit) throws ServiceException {
+    public NetworkDevices list(String text, SortOrder order, String after, int limit)
+            throws ServiceException {
         int offset = after.matches("\\d{1,9}") ? Integer.parseInt(after) : 0;
         long total = repository.count(text);
         return new NetworkDevices(
-                views(repository.search(text, offset, limit)),
+                views(repository.search(text, order, offset, limit)),
                 total,
                 offset + limit < total ? Integer.toString(offset + limit) : "");
     }

@@ -6,6 +6,7 @@ import io.understudy.ejb.aaa.rule.RuleRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Jdbc;
 import io.understudy.ejb.management.ServiceDatabase;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -58,22 +59,26 @@ public class RadiusUserRepository {
     }
 
     /** Returns the matching names that sort after {@code after}. */
-    public NamePage search(UserFilter filter, String after, int limit) throws ServiceException {
+    public NamePage search(UserFilter filter, SortOrder order, String after, int limit)
+            throws ServiceException {
         if (filter.matchesAll()) {
             List<String> names =
-                    after.isEmpty() && limit <= FIRST_NAMES
+                    after.isEmpty() && !order.descending() && limit <= FIRST_NAMES
                             ? firstNames.get(
                                     entityManager,
-                                    connection -> UserSearch.names(connection, "", FIRST_NAMES))
+                                    connection ->
+                                            UserSearch.names(connection, order, "", FIRST_NAMES))
                             : Jdbc.run(
                                     entityManager,
-                                    connection -> UserSearch.names(connection, after, limit));
+                                    connection ->
+                                            UserSearch.names(connection, order, after, limit));
             return new NamePage(
                     names.stream().limit(limit).toList(),
                     total.get(entityManager, UserSearch::count));
         }
         return Jdbc.run(
-                entityManager, connection -> UserSearch.page(connection, filter, after, limit));
+                entityManager,
+                connection -> UserSearch.page(connection, filter, order, after, limit));
     }
 
     /** Fails unless there is room for one more user. */

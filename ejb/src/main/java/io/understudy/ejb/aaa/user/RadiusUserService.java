@@ -6,6 +6,7 @@ import io.understudy.ejb.aaa.rule.RadiusFields;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
@@ -29,14 +30,15 @@ public class RadiusUserService {
     @Inject private RadiusConfiguration configuration;
 
     /**
-     * Returns a page of users, sorted by name.
+     * Returns a page of users.
      *
      * @param after the last name of the previous page; empty for the first page
      */
     @ReadOnly
-    public NetworkUsers list(UserFilter filter, String after, int limit) throws ServiceException {
+    public NetworkUsers list(UserFilter filter, SortOrder order, String after, int limit)
+            throws ServiceException {
         Function<StoredUser, NetworkUser> view = viewer();
-        RadiusUserRepository.NamePage page = users.search(filter, after, limit);
+        RadiusUserRepository.NamePage page = users.search(filter, order, after, limit);
         return new NetworkUsers(
                 users.findAll(page.names()).stream().map(view).toList(),
                 page.total(),

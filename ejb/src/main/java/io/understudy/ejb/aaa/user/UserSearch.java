@@ -2,6 +2,7 @@ package io.understudy.ejb.aaa.user;
 
 import io.understudy.aaa.store.UnverifiedAccounts;
 import io.understudy.aaa.store.UserIndexes;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.store.BoundSql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,13 +13,15 @@ import java.util.List;
 final class UserSearch {
 
     /** A merge of three ordered {@link UserIndexes}. */
-    static final String ALL_NAMES =
+    private static final String MERGED_NAMES =
             """
             SELECT DISTINCT username FROM (
-                (SELECT username COLLATE "C" FROM radcheck ORDER BY 1)
-                UNION ALL (SELECT username COLLATE "C" FROM radreply ORDER BY 1)
-                UNION ALL (SELECT username COLLATE "C" FROM radusergroup ORDER BY 1)) n
+                (SELECT username COLLATE "C" FROM radcheck ORDER BY 1 %1$s)
+                UNION ALL (SELECT username COLLATE "C" FROM radreply ORDER BY 1 %1$s)
+                UNION ALL (SELECT username COLLATE "C" FROM radusergroup ORDER BY 1 %1$s)) n
             """;
+
+    static final String ALL_NAMES = MERGED_NAMES.formatted("ASC");
 
     private static final String GUESTS =
             "SELECT DISTINCT username FROM radcheck WHERE lower(attribute COLLATE \"C\") = 'expiration'";
@@ -52,18 +55,21 @@ final class UserSearch {
             """
             WITH names AS (%s)
             SELECT (SELECT count(*) FROM names) AS total,
-                ARRAY(SELECT username::text FROM names WHERE username COLLATE "C" > ?
-                    ORDER BY username COLLATE "C" LIMIT ?) AS page
+                ARRAY(SELECT username::text FROM names WHERE %s
+                    ORDER BY username COLLATE "C" %s LIMIT ?) AS page
             """;
 
     private UserSearch() {}
 
     /** Returns the next names of all users. The cost does not depend on their number. */
-    static List<String> names(Connection connection, String after, int limit) throws SQLException {
+    static List<String> names(Connection connection, SortOrder order, String after, int limit)
+            throws SQLException {
         preferIndexOrder(connection);
         return BoundSql.all(
                 connection,
-                ALL_NAMES + "WHERE username > ? ORDER BY 1 LIMIT ?",
+                MERGED_NAMES.formatted(order.direction())
+                        + "WHERE %s ORDER BY 1 %s LIMIT ?"
+                                .formatted(following(order, after), order.direction()),
                 row -> row.getString(1),
                 after,
                 limit);
@@ -96,7 +102,8 @@ final class UserSearch {
 
     /** Finds one page and counts all matches, in one pass. */
     static RadiusUserRepository.NamePage page(
-            Connection connection, UserFilter filter, String after, int limit) throws SQLException {
+            Connection connection, UserFilter filter, SortOrder order, String after, int limit)
+            throws SQLException {
         String names;
         List<Object> values = new ArrayList<>();
         String text = filter.text();
@@ -119,12 +126,17 @@ final class UserSearch {
         values.add(limit);
         return BoundSql.first(
                         connection,
-                        PAGE.formatted(names),
+                        PAGE.formatted(names, following(order, after), order.direction()),
                         row ->
                                 new RadiusUserRepository.NamePage(
                                         BoundSql.texts(row, "page"), row.getLong("total")),
                         values.toArray())
                 .orElseThrow();
+    }
+
+    /** The first page has an empty cursor, and every name is greater than that. */
+    private static String following(SortOrder order, String after) {
+        return "username COLLATE \"C\" " + (after.isEmpty() ? ">" : order.later()) + " ?";
     }
 
     private static String candidates(UserFilter filter) {

@@ -4,6 +4,7 @@ import io.understudy.ejb.licences.LicenceRules;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Jdbc;
 import io.understudy.ejb.management.ServiceDatabase;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.licences.view.ProductStanding;
 import io.understudy.part.control.ServiceException;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,27 +39,23 @@ public class LicenceAccountRepository {
     }
 
     /**
-     * Returns a page of the accounts that the caller may see, ordered by name.
+     * Returns a page of the accounts that the caller may see.
      *
      * @param after the ID of the last account of the previous page; empty for the first page
      */
     public List<LicenceAccountEntity> search(
-            AccountCaller caller, String text, String after, int limit) {
+            AccountCaller caller, String text, SortOrder order, String after, int limit) {
         Optional<LicenceAccountEntity> last =
                 after.matches("\\d{1,18}") ? find(Long.parseLong(after)) : Optional.empty();
         if (last.isEmpty() && !after.isEmpty()) {
             return List.of();
         }
-        String cursor =
-                last.isEmpty() ? "" : " AND (a.name > :name OR (a.name = :name AND a.id > :id))";
+        List<String> keys = List.of("a.name", "a.id");
+        String cursor = last.isEmpty() ? "" : order.andAfter(keys);
         String jpql = "SELECT a" + MATCHING + caller.visibilityClause() + cursor;
         TypedQuery<LicenceAccountEntity> query =
-                entityManager.createQuery(
-                        jpql + " ORDER BY a.name, a.id", LicenceAccountEntity.class);
-        last.ifPresent(
-                account ->
-                        query.setParameter("name", account.name())
-                                .setParameter("id", account.id()));
+                entityManager.createQuery(jpql + order.orderBy(keys), LicenceAccountEntity.class);
+        last.ifPresent(account -> SortOrder.bind(query, List.of(account.name(), account.id())));
         return caller.bindVisibility(query)
                 .setParameter("text", text)
                 .setMaxResults(limit)

@@ -8,6 +8,7 @@ import io.understudy.ejb.licences.server.LicenceSiteRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.ejb.management.Versions;
 import io.understudy.licences.store.LicenceFields;
 import io.understudy.licences.view.ProductStanding;
@@ -35,9 +36,10 @@ public class LicenceAccountService {
 
     /** Returns a page of the accounts that the caller may see. */
     @ReadOnly
-    public LicenceAccounts list(AccountCaller caller, String text, String after, int limit)
+    public LicenceAccounts list(
+            AccountCaller caller, String text, SortOrder order, String after, int limit)
             throws ServiceException {
-        List<LicenceAccountEntity> found = accounts.search(caller, text, after, limit + 1);
+        List<LicenceAccountEntity> found = accounts.search(caller, text, order, after, limit + 1);
         List<Long> ids = found.stream().limit(limit).map(LicenceAccountEntity::id).toList();
         Map<Long, AccountRole> roles = grants.roles(caller, ids);
         Map<Long, List<ProductStanding>> usage = accounts.usage(ids);

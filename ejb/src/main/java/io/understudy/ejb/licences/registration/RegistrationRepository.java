@@ -5,6 +5,8 @@ import io.understudy.ejb.licences.account.AccountCaller;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Jdbc;
 import io.understudy.ejb.management.ServiceDatabase;
+import io.understudy.ejb.management.SortCursor;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,10 +24,6 @@ public class RegistrationRepository {
     private static final String MATCHING =
             " JOIN r.account a WHERE LOCATE(LOWER(:text), LOWER(FUNCTION('concat_ws', ' ',"
                     + " r.identity, a.name, r.product, r.host, r.version))) > 0 AND r.state IN :states";
-    private static final String AFTER =
-            " AND (r.product > :product OR (r.product = :product"
-                    + " AND (r.host > :host OR (r.host = :host AND r.identity > :identity))))";
-    private static final String ORDER = " ORDER BY r.product, r.host, r.identity";
 
     @Inject
     @ServiceDatabase(BuiltInService.LICENCES)
@@ -38,25 +36,40 @@ public class RegistrationRepository {
     }
 
     /**
-     * Returns a page, ordered by product and host.
+     * Returns a page.
      *
-     * @param after the last identity of the previous page; empty for the first page
+     * @param after the cursor of the previous page; empty for the first page
      */
     public List<RegistrationEntity> search(
-            AccountCaller caller, RegistrationFilter filter, String after, int limit) {
-        String jpql = SELECT + where(caller, filter) + (after.isEmpty() ? "" : AFTER) + ORDER;
+            AccountCaller caller,
+            RegistrationFilter filter,
+            SortOrder order,
+            String after,
+            int limit) {
+        RegistrationColumn column = RegistrationColumn.of(order);
+        List<Object> last = after.isEmpty() ? List.of() : position(column, after);
+        if (last.isEmpty() && !after.isEmpty()) {
+            return List.of();
+        }
+        String jpql =
+                SELECT
+                        + where(caller, filter)
+                        + (last.isEmpty() ? "" : order.andAfter(column.keys()))
+                        + order.orderBy(column.keys());
         TypedQuery<RegistrationEntity> query =
                 entityManager.createQuery(jpql, RegistrationEntity.class);
-        if (!after.isEmpty()) {
-            Optional<ListedRegistration> last = find(after).map(RegistrationEntity::toView);
-            if (last.isEmpty()) {
-                return List.of();
-            }
-            query.setParameter("product", last.get().product())
-                    .setParameter("host", last.get().host())
-                    .setParameter("identity", after);
-        }
+        SortOrder.bind(query, last);
         return bind(query, caller, filter).setMaxResults(limit).getResultList();
+    }
+
+    private List<Object> position(RegistrationColumn column, String after) {
+        if (column != RegistrationColumn.PRODUCT) {
+            return SortCursor.read(after, column::parse, identity -> identity);
+        }
+        return find(after)
+                .map(RegistrationEntity::toView)
+                .map(row -> List.<Object>of(row.product(), row.host(), after))
+                .orElse(List.of());
     }
 
     public long count(AccountCaller caller, RegistrationFilter filter) {

@@ -8,6 +8,7 @@ import io.understudy.ejb.licences.server.LicenceSettingRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
+import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
@@ -25,12 +26,20 @@ public class RegistrationService {
     /** Returns a page of registrations. */
     @ReadOnly
     public ListedRegistrations list(
-            AccountCaller caller, RegistrationFilter filter, String after, int limit)
+            AccountCaller caller,
+            RegistrationFilter filter,
+            SortOrder order,
+            String after,
+            int limit)
             throws ServiceException {
-        List<RegistrationEntity> found = registrations.search(caller, filter, after, limit + 1);
+        List<RegistrationEntity> found =
+                registrations.search(caller, filter, order, after, limit + 1);
         List<ListedRegistration> page =
                 found.stream().limit(limit).map(RegistrationEntity::toView).toList();
-        String next = found.size() > limit ? page.get(limit - 1).identity() : "";
+        String next =
+                found.size() > limit
+                        ? RegistrationColumn.of(order).cursorAfter(page.get(limit - 1))
+                        : "";
         return new ListedRegistrations(
                 page, registrations.count(caller, filter), next, settings.name());
     }
