@@ -17,6 +17,7 @@
     <!-- The release that Payara Micro carries; used by tests only. -->
     <jersey.version>3.1.11</jersey.version>
     <chartjs.version>4.5.1</chartjs.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <!-- What the build adds to src/main/webapp. -->
     <generated.webapp>${project.build.directory}/generated-webapp</generated.webapp>
   </properties>
@@ -32,6 +33,21 @@
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-batch</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -193,6 +209,16 @@
       <resource>
         <directory>src/main/filtered</directory>
         <filtering>true</filtering>
+      </resource>
+      <!-- The manual, which ManualServlet renders. -->
+      <resource>
+        <directory>..</directory>
+        <targetPath>io/understudy/web/manual</targetPath>
+        <includes>
+          <include>README.md</include>
+          <include>CHANGELOG.md</include>
+          <include>docs/**</include>
+        </includes>
       </resource>
     </resources>
     <plugins>

@@ -7,15 +7,18 @@ import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { cell, head } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
+import { ServerOrder, sortable } from "../page/sorting.js";
 import { number, t } from "../page/text.js";
 
 const SIGNED = ["auto", "yes", "no"];
 const model = { text: new URLSearchParams(location.search).get("find") ?? "", devices: null, total: 0, next: "", silent: null, problem: null };
+const order = new ServerOrder({ "aaa.name": "name", "aaa.address": "address" }, "name", () => act(() => read()));
 
 async function read(after = "") {
   const { text } = model;
-  const page = await ask(query("aaa/devices", { text, after, limit: 50 }), {}, 20000);
-  if (text === model.text) {
+  const sort = order.parameter(after);
+  const page = await ask(query("aaa/devices", { text, sort, after, limit: 50 }), {}, 20000);
+  if (text === model.text && order.accept(sort, after)) {
     Object.assign(model, { devices: after ? [...model.devices, ...page.devices] : page.devices, total: page.total, next: page.next });
   }
   await readSheets("aaa", "devices");
@@ -30,13 +33,13 @@ function devices() {
   return h("section", { class: "card", "aria-label": t("aaa.devices") },
     h("h2", {}, t("aaa.devices-count", { count: number(model.total) })),
     h("p", { class: "label" }, t("aaa.devices-why")),
-    model.devices.length > 0 && h("table", {},
+    model.devices.length > 0 && sortable(h("table", {},
       head("aaa.name", "aaa.address", "aaa.signed", ...(change ? ["aaa.do"] : [])),
       h("tbody", {}, model.devices.map((one) => h("tr", {},
         cell("aaa.name", one.name, one.note && h("div", { class: "label" }, one.note)),
         cell("aaa.address", h("span", { class: "mono" }, one.address), !one.hasSecret && h("div", { class: "because" }, t("aaa.no-secret"))),
         cell("aaa.signed", t(`aaa.signed-${one.signed}`)),
-        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.id), button("aaa.remove", "remove", one.id))))))),
+        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.id), button("aaa.remove", "remove", one.id))))))), order),
     h("p", { class: "actions" }, change && button("aaa.add-device", "add", "", "main"), model.next && button("aaa.more", "more"),
       change && model.total > 0 && button("aaa.export", "export")));
 }

@@ -6,6 +6,7 @@ import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
+import { ServerOrder, sortable } from "../page/sorting.js";
 import { both, bytes, clock, duration, minute, number, t } from "../page/text.js";
 import { inShort, inWords } from "./reasons.js";
 import { openUser } from "./userform.js";
@@ -17,17 +18,20 @@ const model = {
   text: new URLSearchParams(location.search).get("find") ?? "",
   why: null, figures: null, sessions: null, ended: null, older: [], refusals: [], trial: null, silent: null, problem: null,
 };
+const order = new ServerOrder({ "aaa.user": "user", "aaa.since": "since", "aaa.address": "address", "aaa.traffic": "traffic" }, "-since", () => act(read));
 
 async function read() {
   const text = model.text;
+  const sort = order.parameter();
   const [sessions, why, figures, refusals] = await Promise.all([
-    ask(query("aaa/sessions", { text, limit: 20 }), {}, 20000),
+    ask(query("aaa/sessions", { text, sort, limit: 20 }), {}, 20000),
     text ? ask(query("aaa/why", { text }), {}, 20000) : null,
     text ? null : ask("aaa/statistics", {}, 20000),
     text ? null : ask("aaa/logins?refused=true&limit=8", {}, 20000),
   ]);
-  if (text === model.text) {
-    Object.assign(model, { sessions, why, figures, refusals: refusals?.logins ?? [] });
+  const older = sort === order.shown ? model.older : [];
+  if (text === model.text && order.accept(sort)) {
+    Object.assign(model, { sessions, older, why, figures, refusals: refusals?.logins ?? [] });
   }
 }
 
@@ -102,7 +106,7 @@ function online() {
   return h("section", { class: "card", "aria-label": t("aaa.online") },
     h("h2", {}, t("aaa.online-count", { count: number(model.sessions.total) })),
     h("p", { role: "status" }, model.ended && t(`aaa.end-${model.ended.outcome}`, { user: model.ended.user, words: model.ended.words })),
-    all.length === 0 ? h("p", {}, t(model.text ? "aaa.not-online" : "aaa.nobody-online")) : h("table", {},
+    all.length === 0 ? h("p", {}, t(model.text ? "aaa.not-online" : "aaa.nobody-online")) : sortable(h("table", {},
       head("aaa.user", "aaa.since", "aaa.device", "aaa.address", "aaa.traffic", ...(change ? ["aaa.do"] : [])),
       h("tbody", {}, all.map((one) => h("tr", { "data-key": `s${one.id}` },
         cell("aaa.user", who(one.user ?? "–"), one.station && h("div", { class: "label mono" }, one.station)),
@@ -110,7 +114,7 @@ function online() {
           one.silent && h("div", { class: "because" }, t("aaa.silent", { since: minute(one.heard) }))),
         cell("aaa.device", place(one)), cell("aaa.address", one.address ?? "–"),
         cell("aaa.traffic", t("aaa.bytes", { received: bytes(one.received), sent: bytes(one.sent) })),
-        change && cell("aaa.do", h("button", { type: "button", class: "quiet", "data-end": one.id }, t("aaa.end"))))))),
+        change && cell("aaa.do", h("button", { type: "button", class: "quiet", "data-end": one.id }, t("aaa.end"))))))), order),
     (model.older.length ? model.next : model.sessions.next) && h("p", { class: "actions" },
       h("button", { type: "button", class: "quiet", "data-what": "more" }, t("aaa.more"))));
 }
@@ -191,8 +195,9 @@ function find(text) {
 async function more() {
   const { text } = model;
   const after = model.older.length ? model.next : model.sessions.next;
-  const page = await ask(query("aaa/sessions", { text, after, limit: 50 }), {}, 20000);
-  if (text === model.text) {
+  const sort = order.parameter(after);
+  const page = await ask(query("aaa/sessions", { text, sort, after, limit: 50 }), {}, 20000);
+  if (text === model.text && order.accept(sort, after)) {
     Object.assign(model, { older: [...model.older, ...page.sessions], next: page.next });
   }
 }

@@ -7,18 +7,38 @@ import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
+import { ServerOrder, sortable } from "../page/sorting.js";
 import { minute, number, t } from "../page/text.js";
 import { pathOf } from "./paths.js";
 import { openUser } from "./userform.js";
 
-const model = { text: "", guests: false, unverified: false, unverifiedCount: 0, users: null, total: 0, next: "", groups: [], silent: null, problem: null };
+const wanted = new URLSearchParams(location.search);
+const model = {
+  text: wanted.get("name") ?? wanted.get("find") ?? "", exact: wanted.has("name"),
+  guests: false, unverified: false, unverifiedCount: 0, users: null, total: 0, next: "", groups: [], silent: null, problem: null,
+};
+const order = new ServerOrder({ "aaa.name": "name" }, "name", () => act(() => read()));
+
+// `?name=` shows that one user, without the others whose names contain it.
+async function onlyUser(name) {
+  try {
+    return { users: [await ask(pathOf("user", name), {}, 20000)], total: 1, next: "" };
+  } catch (failed) {
+    if (failed.problem?.status === 404) {
+      return { users: [], total: 0, next: "" };
+    }
+    throw failed;
+  }
+}
 
 async function read(after = "") {
   const { text, guests, unverified } = model;
-  const [page, groups, toCheck] = await Promise.all([ask(query("aaa/users", { text, guests, unverified, after, limit: 50 }), {}, 20000),
+  const sort = order.parameter(after);
+  const [page, groups, toCheck] = await Promise.all([
+    model.exact && text && !unverified ? onlyUser(text) : ask(query("aaa/users", { text, guests, unverified, sort, after, limit: 50 }), {}, 20000),
     ask("aaa/groups", {}, 20000), ask(query("aaa/users", { unverified: true, limit: 1 }), {}, 20000)]);
   model.unverifiedCount = toCheck.total;
-  if (text === model.text && guests === model.guests && unverified === model.unverified) {
+  if (text === model.text && guests === model.guests && unverified === model.unverified && order.accept(sort, after)) {
     Object.assign(model, { users: after ? [...model.users, ...page.users] : page.users, total: page.total, next: page.next, groups });
   }
   await readSheets("aaa", "users");
@@ -45,12 +65,12 @@ function users() {
   const change = may("aaa.users.change");
   return h("section", { class: "card", "aria-label": t("aaa.users") },
     h("h2", {}, t("aaa.users-count", { count: number(model.total) })),
-    model.users.length === 0 ? h("p", {}, t(model.text || model.guests || model.unverified ? "aaa.no-user-fits" : "aaa.no-users")) : h("table", {},
+    model.users.length === 0 ? h("p", {}, t(model.text || model.guests || model.unverified ? "aaa.no-user-fits" : "aaa.no-users")) : sortable(h("table", {},
       head("aaa.name", "aaa.groups", "aaa.state", "aaa.policy", ...(change ? ["aaa.do"] : [])),
       h("tbody", {}, model.users.map((one) => h("tr", {},
         cell("aaa.name", one.name, (one.note || one.host) && h("div", { class: "label" }, [one.note, one.host && t("aaa.guest-of", { host: one.host })].filter(Boolean).join(" · "))),
         cell("aaa.groups", one.groups.join(", ") || "–"), cell("aaa.state", state(one)), cell("aaa.policy", rules(one)),
-        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.name), button("aaa.remove", "remove", one.name))))))),
+        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.name), button("aaa.remove", "remove", one.name))))))), order),
     h("p", { class: "actions" }, change && [button("aaa.add", "add", "", "main"), button("aaa.guest", "guest")],
       model.next && button("aaa.more", "more"), change && model.total > 0 && button("aaa.export", "export")));
 }
@@ -59,12 +79,12 @@ function groups() {
   return h("section", { class: "card", "aria-label": t("aaa.groups-title") },
     h("h2", {}, t("aaa.groups-title")),
     h("p", { class: "label" }, t("aaa.groups-why")),
-    model.groups.length > 0 && h("table", {},
+    model.groups.length > 0 && sortable(h("table", {},
       head("aaa.name", "aaa.members", "aaa.policy", "aaa.do"),
       h("tbody", {}, model.groups.map((one) => h("tr", {},
         cell("aaa.name", one.name, one.others.length > 0 && h("div", { class: "label" }, one.others.join("; "))),
         cell("aaa.members", number(one.members)), cell("aaa.policy", rules(one)),
-        cell("aaa.do", may("aaa.users.change") ? button("aaa.change", "group", one.name) : "–"))))),
+        cell("aaa.do", may("aaa.users.change") ? button("aaa.change", "group", one.name) : "–")))))),
     may("aaa.users.change") && h("p", { class: "actions" }, button("aaa.add-group", "group")));
 }
 
@@ -137,6 +157,7 @@ document.addEventListener("submit", (event) => {
   if (event.target.id === "search") {
     event.preventDefault();
     model.text = $("find").value;
+    model.exact = false;
     model.guests = $("guests").checked;
     again();
   }

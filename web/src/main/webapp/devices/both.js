@@ -7,6 +7,8 @@ import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
+import { sortable, sortableIfComplete } from "../page/sorting.js";
+import { sortBy } from "../page/sortkey.js";
 import { minute, number, t } from "../page/text.js";
 import { findings, offerSchemes, onSchemeChosen, warningsOf } from "./findings.js";
 import { jobCard, jobTitle } from "./job.js";
@@ -64,23 +66,23 @@ function differences() {
     h("h2", {}, t("devices.preview"), " ", h("small", {}, t("devices.preview-why"))),
     groups.length > 1 && h("p", { class: "deeds" }, groups.map((one) =>
       h("a", { href: query("both.html", { group: one.name }), "aria-current": one.name === model.of && "true" }, t("devices.group-to-do", { group: one.name, count: number(toDo(one)), all: number(one.devices) })))),
-    model.devices.length === 0 ? h("p", {}, t("devices.nothing-differs")) : h("table", {},
+    model.devices.length === 0 ? h("p", {}, t("devices.nothing-differs")) : sortableIfComplete(h("table", {},
       head("devices.name", "devices.state", "devices.difference", "devices.back"),
       h("tbody", {}, model.devices.map((one) => h("tr", { "data-key": `d${one.id}` },
         cell("devices.name", h("a", { href: query("device.html", { id: one.id }) }, one.name), h("div", { class: "label mono" }, one.address)), cell("devices.state", state(one)),
         cell("devices.difference", one.state === "TROUBLE" ? offerSchemes(one) || "–" : findings(one)),
-        cell("devices.back", one.state === "TROUBLE" ? "–" : t(one.check.returnsByItself ? "devices.back-itself" : "devices.back-reached")))))),
+        cell("devices.back", one.state === "TROUBLE" ? "–" : t(one.check.returnsByItself ? "devices.back-itself" : "devices.back-reached")))))), model.total),
     model.total > model.devices.length && h("p", {}, h("a", { href: query("inventory.html", { group: model.of }) }, t("devices.all-of-them", { count: number(model.total) }))));
 }
 
 function history() {
   return model.jobs.length > 0 && h("section", { class: "card", "data-key": "history", "aria-label": t("devices.history") },
     h("h2", {}, t("devices.history")),
-    h("table", {}, head("devices.when", "devices.what", "devices.who", "devices.result"),
+    sortable(h("table", {}, head("devices.when", "devices.what", "devices.who", "devices.result"),
       h("tbody", {}, model.jobs.map((one) => h("tr", { "data-key": `j${one.id}` },
-        cell("devices.when", minute(one.made)), cell("devices.what", h("a", { href: query("both.html", { job: one.id }) }, jobTitle(one))),
+        cell("devices.when", sortBy(one.made, minute(one.made))), cell("devices.what", h("a", { href: query("both.html", { job: one.id }) }, jobTitle(one))),
         cell("devices.who", one.who || t("devices.by-itself")),
-        cell("devices.result", t(one.ended ? "devices.ended" : "devices.under-way", { good: number(one.good), failed: number(one.failed), left: number(one.left) })))))));
+        cell("devices.result", t(one.ended ? "devices.ended" : "devices.under-way", { good: number(one.good), failed: number(one.failed), left: number(one.left) }))))))));
 }
 
 // An import takes all or none, so it has no networks, no addresses of IPv6, and none twice.

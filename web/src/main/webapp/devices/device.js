@@ -6,6 +6,8 @@ import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { cell, head } from "../page/parts.js";
+import { sortable } from "../page/sorting.js";
+import { sortBy } from "../page/sortkey.js";
 import { minute, t } from "../page/text.js";
 import { findings, offerSchemes, onSchemeChosen, warningsOf } from "./findings.js";
 import { state } from "./words.js";
@@ -95,13 +97,13 @@ function versions() {
   const readable = may("devices.history");
   return h("section", { class: "card", "aria-label": t("devices.versions") },
     h("h2", {}, t("devices.versions")),
-    model.versions.length === 0 ? h("p", {}, t("devices.no-versions")) : h("table", {},
+    model.versions.length === 0 ? h("p", {}, t("devices.no-versions")) : sortable(h("table", {},
       head("devices.version", "devices.when", "devices.reason", "devices.who", ...(readable ? ["devices.show"] : [])),
       h("tbody", {}, model.versions.map((one) => h("tr", {},
-        cell("devices.version", String(one.id)), cell("devices.when", minute(one.taken)),
+        cell("devices.version", String(one.id)), cell("devices.when", sortBy(one.taken, minute(one.taken))),
         cell("devices.reason", t(`devices.reason-${one.reason}`), !one.changed && h("div", { class: "label" }, t("devices.unchanged"))),
         cell("devices.who", one.who || t("devices.nightly")),
-        readable && cell("devices.show", h("div", { class: "deeds" }, button("text", one), one.changed && button("diff", one))))))));
+        readable && cell("devices.show", h("div", { class: "deeds" }, button("text", one), one.changed && button("diff", one)))))))));
 }
 
 /** @param {string} name @param {number | undefined} selected */

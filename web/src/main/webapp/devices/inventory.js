@@ -9,6 +9,7 @@ import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
+import { ServerOrder, sortable } from "../page/sorting.js";
 import { minute, number, t } from "../page/text.js";
 import { openGroup } from "./groupform.js";
 import { keyFields, readKey } from "./keyform.js";
@@ -19,13 +20,17 @@ const model = {
   text: wanted.get("find") ?? "", group: wanted.get("group") ?? "", state: wanted.get("state") ?? "",
   devices: null, total: 0, next: "", groups: [], kinds: [], silent: null, problem: null,
 };
+const order = new ServerOrder({
+  "devices.name": "name", "devices.address": "address", "devices.kind": "kind", "devices.groups": "group", "devices.state": "state",
+}, "name", () => act(() => read()));
 
 async function read(after = "") {
   const { text, group, state: found } = model;
+  const sort = order.parameter(after);
   const [page, groups, kinds] = await Promise.all([
-    ask(query("devices", { text, group, state: found, after, limit: 50 }), {}, 20000), ask("devices/groups", {}, 20000), ask("devices/kinds", {}, 20000),
+    ask(query("devices", { text, group, state: found, sort, after, limit: 50 }), {}, 20000), ask("devices/groups", {}, 20000), ask("devices/kinds", {}, 20000),
   ]);
-  if (text === model.text && group === model.group && found === model.state) {
+  if (text === model.text && group === model.group && found === model.state && order.accept(sort, after)) {
     Object.assign(model, { devices: after ? [...model.devices, ...page.devices] : page.devices, total: page.total, next: page.next, groups, kinds });
   }
   await readSheets("devices", "devices");
@@ -47,14 +52,15 @@ function devices() {
   const change = may("devices.change");
   return h("section", { class: "card", "aria-label": t("devices.inventory") },
     h("h2", {}, t("devices.count", { count: number(model.total) })),
-    model.devices.length === 0 ? h("p", {}, t(model.text || model.group || model.state ? "devices.none-fits" : "devices.none")) : h("table", { class: "stock" },
-      head("devices.name", "devices.kind", "devices.groups", "devices.reach", "devices.state", ...(change ? ["devices.do"] : [])),
+    model.devices.length === 0 ? h("p", {}, t(model.text || model.group || model.state ? "devices.none-fits" : "devices.none")) : sortable(h("table", { class: "stock" },
+      head("devices.name", "devices.address", "devices.kind", "devices.groups", "devices.reach", "devices.state", ...(change ? ["devices.do"] : [])),
       h("tbody", {}, model.devices.map((one) => h("tr", {},
-        cell("devices.name", h("a", { href: query("device.html", { id: one.id }) }, one.name), h("div", { class: "label mono" }, one.address), one.note && h("div", { class: "label" }, one.note)),
+        cell("devices.name", h("a", { href: query("device.html", { id: one.id }) }, one.name), one.note && h("div", { class: "label" }, one.note)),
+        cell("devices.address", h("span", { class: "mono" }, one.address)),
         cell("devices.kind", kindOf(one) || "–", one.version && h("div", { class: "label" }, one.version)),
         cell("devices.groups", one.group || "–"), cell("devices.reach", reach(one)), cell("devices.state", state(one)),
         change && cell("devices.do", h("div", { class: "deeds" }, button("devices.ask", "ask", one.id), button("devices.change", "change", one.id),
-          button("devices.remove", "remove", one.id))))))),
+          button("devices.remove", "remove", one.id))))))), order),
     h("p", { class: "actions" }, change && button("devices.add", "add", "", "main"), model.next && button("devices.more", "more"),
       change && model.total > 0 && button("devices.export", "export")));
 }
@@ -64,13 +70,13 @@ function groups() {
   return h("section", { class: "card", "aria-label": t("devices.groups-title") },
     h("h2", {}, t("devices.groups-title")),
     h("p", { class: "label" }, t("devices.groups-why")),
-    model.groups.length > 0 && h("table", {},
+    model.groups.length > 0 && sortable(h("table", {},
       head("devices.name", "devices.members", "devices.servers", "devices.managers", ...(change ? ["devices.do"] : [])),
       h("tbody", {}, model.groups.map((one) => h("tr", {},
         cell("devices.name", one.name, one.note && h("div", { class: "label" }, one.note)), cell("devices.members", number(one.devices)),
         cell("devices.servers", one.logins?.servers.join(", ") ?? "–"), cell("devices.managers", one.traps?.managers.join(", ") ?? "–"),
         change && cell("devices.do", h("div", { class: "deeds" }, button("devices.change", "group", one.name),
-          one.devices === 0 && button("devices.remove", "drop", one.name))))))),
+          one.devices === 0 && button("devices.remove", "drop", one.name)))))))),
     change && h("p", { class: "actions" }, button("devices.add-group", "group")));
 }
 

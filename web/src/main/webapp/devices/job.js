@@ -2,6 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { cell, head, sign } from "../page/parts.js";
+import { sortableIfComplete } from "../page/sorting.js";
 import { minute, number, t } from "../page/text.js";
 import { fact, trouble } from "./words.js";
 
@@ -36,9 +37,9 @@ export function jobCard({ job, devices }, mayPush) {
     job.kind !== "CHECK" && !job.ended && h("ol", { class: "way" }, STEPS.map((step) => h("li", {}, t(`devices.step-${step}`)))),
     !job.ended && h("p", {}, h("progress", { value: over, max: job.devices, "aria-label": jobTitle(job) }), " ", t("devices.progress", { over: number(over), all: number(job.devices) })),
     h("p", { role: "status" }, job.ended ? t("devices.ended", { good: number(job.good), failed: number(job.failed), left: number(job.left) }) : ""),
-    h("table", {}, head("devices.name", "devices.work", "devices.difference"),
+    sortableIfComplete(h("table", {}, head("devices.name", "devices.work", "devices.difference"),
       h("tbody", {}, devices.slice(0, 100).map((one) => h("tr", { "data-key": `t${one.device}` },
-        cell("devices.name", one.name, h("div", { class: "label mono" }, one.address)), cell("devices.work", work(job, one)), cell("devices.difference", told(one)))))),
+        cell("devices.name", one.name, h("div", { class: "label mono" }, one.address)), cell("devices.work", work(job, one)), cell("devices.difference", told(one)))))), job.devices),
     mayPush && h("p", { class: "actions" }, !job.ended && h("button", { type: "button", "data-what": "stop", "data-id": job.id }, t("devices.stop")),
       job.ended && job.kind === "PUSH" && devices.some((one) => CHANGED.includes(one.state)) && h("button", { type: "button", class: "quiet", "data-what": "undo", "data-id": job.id }, t("devices.undo-all"))));
 }

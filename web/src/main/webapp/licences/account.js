@@ -4,6 +4,7 @@ import { closeButton, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { $, field, form, inPath, query, send } from "../page/form.js";
 import { may } from "../page/me.js";
+import { sortable } from "../page/sorting.js";
 import { minute, number, t } from "../page/text.js";
 import { actions, button, card, choice, day, deeds, get, keep, mark, small, table } from "../page/listing.js";
 
@@ -33,11 +34,11 @@ function use() {
     small([account.site && t("licences.at-site", { site: account.site }), account.note, account.closed && t("licences.closed"),
       account.synchronised ? t("licences.synchronised-at", { time: minute(account.synchronised) })
         : (account.site || !shown.issues) && t("licences.not-synchronised")].filter(Boolean).join(" · ")),
-    table(account.products, "licences.no-use",
+    sortable(table(account.products, "licences.no-use",
       ["licences.product", (one) => [one.product, small(one.features.join(", "))]],
       ["licences.registrations", (one) => account.site || one.registered === 0 ? number(one.registered)
         : h("a", { href: query("registrations.html", { account: account.id, find: one.product }) }, number(one.registered))],
-      ["licences.used", (one) => number(one.used)], ["licences.entitled", (one) => number(one.entitled)], ["licences.state", standing]),
+      ["licences.used", (one) => number(one.used)], ["licences.entitled", (one) => number(one.entitled)], ["licences.state", standing])),
     account.products.some((one) => one.state !== "COVERED") && h("p", {}, t("licences.over-why")),
     actions(change && !account.site && button("licences.change", "edit")));
 }
@@ -46,28 +47,28 @@ function entitlements() {
   const change = may("licences.change");
   const own = (one) => change && !one.central;
   return card("licences.entitlements", !shown.issues && small(t("licences.from-centre")),
-    table(shown.entitlements, "licences.no-entitlements",
+    sortable(table(shown.entitlements, "licences.no-entitlements",
       ["licences.entitlement", (one) => one.name], ["licences.product", (one) => [one.product, small(one.features.join(", "))]],
       ["licences.count", (one) => number(one.count)], ["licences.begins", (one) => one.begins || "–"], ["licences.ends", (one) => one.ends || "–"],
       shown.entitlements.some(own) && ["licences.do", (one) => own(one) && deeds(shown.issues && button("licences.change", "entitle", one.name),
-        button("licences.remove", "withdraw", one.name))]),
+        button("licences.remove", "withdraw", one.name))])),
     actions(change && shown.issues && button("licences.add-entitlement", "entitle"), change && shown.account.site && button("licences.save-file", "file")));
 }
 
 function tokens() {
   return card("licences.tokens", small(t("licences.tokens-why", { url: address.url })),
-    table(shown.tokens, "licences.no-tokens",
+    sortable(table(shown.tokens, "licences.no-tokens",
       ["licences.note", (one) => [one.note || "–", small(one.maker)]], ["licences.product", (one) => one.product || t("licences.any")],
       ["licences.registrations", (one) => `${number(one.used)} / ${number(one.most)}`], ["licences.ends", (one) => day(one.ends)],
       ["licences.state", (one) => mark(one.state === "USABLE" ? "good" : "quiet", t(`licences.${one.state}`))],
-      is("OPERATOR") && ["licences.do", (one) => one.state === "USABLE" && button("licences.revoke", "revoke", one.id)]),
+      is("OPERATOR") && ["licences.do", (one) => one.state === "USABLE" && button("licences.revoke", "revoke", one.id)])),
     actions(is("OPERATOR") && !shown.account.closed && button("licences.add-token", "token", "", "main"), button("licences.save-authority", "authority")));
 }
 
 function people() {
   return card("people.title", small(t("licences.people-why")),
-    table(Object.entries(shown.people), "licences.no-people", ["licences.person", ([name]) => name], ["people.role", ([, role]) => t(`licences.${role}`)],
-      is("ADMINISTRATOR") && ["licences.do", ([name]) => deeds(button("licences.change", "person", name), button("licences.remove", "dismiss", name))]),
+    sortable(table(Object.entries(shown.people), "licences.no-people", ["licences.person", ([name]) => name], ["people.role", ([, role]) => t(`licences.${role}`)],
+      is("ADMINISTRATOR") && ["licences.do", ([name]) => deeds(button("licences.change", "person", name), button("licences.remove", "dismiss", name))])),
     actions(is("ADMINISTRATOR") && button("licences.add-person", "person")));
 }
 

@@ -4,6 +4,7 @@ import { h } from "../page/dom.js";
 import { $, field, form, query, save, send } from "../page/form.js";
 import { may } from "../page/me.js";
 import { readSheets, sheets } from "../page/sheets.js";
+import { ServerOrder, sortable } from "../page/sorting.js";
 import { number, t } from "../page/text.js";
 import { accountClicks, accountContents, readAccount, standing } from "./account.js";
 import { actions, button, card, choice, get, openListing, small, table } from "../page/listing.js";
@@ -11,6 +12,7 @@ import { actions, button, card, choice, get, openListing, small, table } from ".
 const wanted = new URLSearchParams(location.search);
 const id = wanted.get("id")?.match(/^\d+$/)?.[0];
 const model = { text: wanted.get("find") ?? "", accounts: null, total: 0, next: "", server: null, kind: "accounts", silent: null, problem: null };
+const order = new ServerOrder({ "licences.name": "name" }, "name", () => act(() => read()));
 
 async function read(after = "") {
   if (id) {
@@ -18,8 +20,9 @@ async function read(after = "") {
     return;
   }
   const { text } = model;
-  const page = await get("licences/accounts", { text, after });
-  if (text === model.text) {
+  const sort = order.parameter(after);
+  const page = await get("licences/accounts", { text, sort, after });
+  if (text === model.text && order.accept(sort, after)) {
     Object.assign(model, { accounts: after ? [...model.accounts, ...page.accounts] : page.accounts, total: page.total, next: page.next });
   }
   if (may("licences.change")) {
@@ -36,10 +39,10 @@ function accounts() {
   const none = model.text ? "licences.none-fits" : change ? "licences.no-accounts" : "licences.no-own-accounts";
   return card("licences.accounts",
     model.total > model.accounts.length && small(t("licences.shown", { shown: number(model.accounts.length), total: number(model.total) })),
-    table(model.accounts, none,
+    sortable(table(model.accounts, none,
       ["licences.name", (one) => [h("a", { href: query("accounts.html", { id: one.id }) }, one.name),
         small([one.site, one.note, one.closed && t("licences.closed")].filter(Boolean).join(" · "))]],
-      ["licences.use", use]),
+      ["licences.use", use]), order),
     actions(change && button("licences.add-account", "add", "", "main"), model.next && button("licences.more", "more")));
 }
 

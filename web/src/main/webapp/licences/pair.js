@@ -5,6 +5,7 @@ import { h } from "../page/dom.js";
 import { $, field, form, inPath, save, send } from "../page/form.js";
 import { may } from "../page/me.js";
 import { readSheets, sheets } from "../page/sheets.js";
+import { sortable } from "../page/sorting.js";
 import { t } from "../page/text.js";
 import { actions, bring, button, card, choice, deeds, get, keep, mark, openListing, small, table } from "../page/listing.js";
 
@@ -20,9 +21,9 @@ async function read() {
 
 function hosts(change) {
   return card("licences.hosts", small(t("licences.hosts-why")),
-    table(model.all.hosts, "licences.no-hosts", ["licences.node", (one) => one.node], ["licences.host-id", (one) => h("span", { class: "mono" }, one.id)],
+    sortable(table(model.all.hosts, "licences.no-hosts", ["licences.node", (one) => one.node], ["licences.host-id", (one) => h("span", { class: "mono" }, one.id)],
       ["licences.class", (one) => one.hostClass || "–"],
-      change && ["licences.do", (one) => deeds(button("licences.ask-for", "ask", one.node), button("licences.activate", "activate", one.node))]),
+      change && ["licences.do", (one) => deeds(button("licences.ask-for", "ask", one.node), button("licences.activate", "activate", one.node))])),
     actions(change && model.issues && button("licences.issue", "issue")));
 }
 
@@ -34,16 +35,16 @@ function state(one) {
 
 function activations(change) {
   return card("licences.activations",
-    table(model.all.activations, "licences.no-activations", ["licences.product", (one) => [one.product, small(one.licence, "mono")]],
+    sortable(table(model.all.activations, "licences.no-activations", ["licences.product", (one) => [one.product, small(one.licence, "mono")]],
       ["licences.node", (one) => [one.node, small(t(`licences.${one.role}`))]], ["licences.ends", (one) => one.ends || "–"], ["licences.state", state],
-      change && ["licences.do", (one) => button("licences.remove", "deactivate", one.id)]));
+      change && ["licences.do", (one) => button("licences.remove", "deactivate", one.id)])));
 }
 
 function classes(change) {
   return card("licences.classes", small(t("licences.classes-why")),
-    table(model.all.classes, "licences.no-classes", ["licences.class", (one) => one.name], ["licences.backs", (one) => one.backs.join(", ") || "–"],
+    sortable(table(model.all.classes, "licences.no-classes", ["licences.class", (one) => one.name], ["licences.backs", (one) => one.backs.join(", ") || "–"],
       ["licences.backstwo", (one) => one.backsTwo.join(", ") || "–"],
-      change && ["licences.do", (one) => deeds(button("licences.change", "rule", one.name), button("licences.remove", "drop", one.name))]),
+      change && ["licences.do", (one) => deeds(button("licences.change", "rule", one.name), button("licences.remove", "drop", one.name))])),
     actions(change && button("licences.add-class", "rule"), change && model.all.classes.length > 0 && button("licences.export-classes", "export")));
 }
 

@@ -2,6 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { $, form, query, send } from "../page/form.js";
+import { ServerOrder, sortable } from "../page/sorting.js";
 import { duration, minute, number, t } from "../page/text.js";
 import { actions, button, card, choice, get, mark, openListing, small, table } from "../page/listing.js";
 
@@ -9,11 +10,15 @@ const wanted = new URLSearchParams(location.search);
 const model = {
   text: wanted.get("find") ?? "", account: wanted.get("account") ?? "", state: "", found: null, total: 0, next: "", name: "", silent: null, problem: null,
 };
+const order = new ServerOrder({
+  "licences.host": "host", "licences.product": "product", "licences.name": "account", "licences.used": "used", "licences.seen": "seen", "licences.state": "state",
+}, "product", () => act(() => read()));
 
 async function read(after = "") {
   const { text, account, state } = model;
-  const page = await get("licences/registrations", { text, account, state, after });
-  if (text === model.text && state === model.state) {
+  const sort = order.parameter(after);
+  const page = await get("licences/registrations", { text, account, state, sort, after });
+  if (text === model.text && state === model.state && order.accept(sort, after)) {
     Object.assign(model, { found: after ? [...model.found, ...page.registrations] : page.registrations, total: page.total, next: page.next, name: page.name });
   }
 }
@@ -32,11 +37,11 @@ function state(one) {
 function registrations() {
   return card("licences.registrations",
     model.total > 0 && small(t("licences.shown", { shown: number(model.found.length), total: number(model.total) })),
-    table(model.found, model.text || model.state ? "licences.none-fits" : "licences.no-registrations",
+    sortable(table(model.found, model.text || model.state ? "licences.none-fits" : "licences.no-registrations",
       ["licences.host", (one) => [one.host || "–", small(one.identity, "mono print")]], ["licences.product", (one) => [one.product, small(one.version)]],
       ["licences.name", (one) => h("a", { href: query("accounts.html", { id: one.accountId }) }, one.account)],
       ["licences.used", (one) => number(one.used)], ["licences.seen", (one) => minute(one.seen)], ["licences.state", state],
-      ["licences.do", (one) => one.state !== "LEFT" && button("licences.remove", "remove", one.identity)]),
+      ["licences.do", (one) => one.state !== "LEFT" && button("licences.remove", "remove", one.identity)]), order),
     actions(model.next && button("licences.more", "more"), model.account && h("a", { href: "registrations.html" }, t("licences.all-accounts"))));
 }
 

@@ -7,6 +7,8 @@ import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { drawing } from "../page/pair.js";
 import { fact } from "../page/parts.js";
+import { sortable } from "../page/sorting.js";
+import { sortBy } from "../page/sortkey.js";
 import { minute, number, t } from "../page/text.js";
 import { actions, bring, button, card, deeds, get, keep, mark, openListing, small, table } from "../page/listing.js";
 
@@ -66,9 +68,9 @@ function files() {
 function sites() {
   const change = may("licences.change");
   return card("licences.sites",
-    table(model.server.sites, "licences.no-sites", ["licences.site", (one) => [one.name, small(one.url)]], ["licences.accounts", (one) => number(one.accounts)],
-      ["licences.seen", (one) => one.seen ? minute(one.seen) : t("licences.invited")],
-      change && ["licences.do", (one) => deeds(button("licences.invite-again", "invite", one.name), button("licences.remove", "drop", one.id))]),
+    sortable(table(model.server.sites, "licences.no-sites", ["licences.site", (one) => [one.name, small(one.url)]], ["licences.accounts", (one) => number(one.accounts)],
+      ["licences.seen", (one) => one.seen ? sortBy(one.seen, minute(one.seen)) : t("licences.invited")],
+      change && ["licences.do", (one) => deeds(button("licences.invite-again", "invite", one.name), button("licences.remove", "drop", one.id))])),
     actions(change && button("licences.invite", "invite")));
 }
 

@@ -6,6 +6,7 @@ import { complaints, openPage, readUntilAnswered } from "./frame.js";
 import { loading } from "./loading.js";
 import { ask, isSignedIn } from "./node.js";
 import { cell, head } from "./parts.js";
+import { sortable } from "./sorting.js";
 import { t } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
@@ -24,20 +25,20 @@ function page() {
         h("h2", {}, "Understudy ", view.version),
         h("p", {}, t("about.what")),
         h("dl", {}, fact("about.licence", about.licence), fact("about.server", about.server), fact("about.java", about.java),
-          fact("about.rest", h("a", { href: "openapi" }, "/openapi")), fact("about.docs", command("understudy help"), ", ", h("code", {}, "docs/")))),
+          fact("about.rest", h("a", { href: "openapi" }, "/openapi")), fact("about.docs", h("a", { href: "manual/index.html#manual" }, t("nav.manual")), ", ", command("understudy help")))),
       h("section", { class: "card", "aria-label": t("about.members") },
         h("h2", {}, t("about.members")),
-        h("table", {}, head("members.name", "members.version", "about.java", "about.system"),
+        sortable(h("table", {}, head("members.name", "members.version", "about.java", "about.system"),
           h("tbody", {}, view.members.map((member) => {
             const host = model.hosts.find((one) => one.name === member.name);
             return h("tr", { "data-key": member.name }, cell("members.name", h("strong", {}, member.name)), cell("members.version", member.version ?? "–"),
               cell("about.java", host?.java ?? "–"), cell("about.system", host?.system ?? "–"));
-          })))),
+          }))))),
       h("section", { class: "card", "aria-label": t("about.parts") },
         h("h2", {}, t("about.parts")),
-        h("table", {}, head("about.part", "members.version", "about.licence"),
+        sortable(h("table", {}, head("about.part", "members.version", "about.licence"),
           h("tbody", {}, about.parts.map((part) => h("tr", { "data-key": part.name },
-            cell("about.part", part.name), cell("members.version", part.version), cell("about.licence", part.licence)))))),
+            cell("about.part", part.name), cell("members.version", part.version), cell("about.licence", part.licence))))))),
     ]);
 }
 

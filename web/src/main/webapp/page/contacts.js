@@ -2,6 +2,8 @@
 
 import { h } from "./dom.js";
 import { badge, cell, head, sign } from "./parts.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { duration, message, millis, t, word } from "./text.js";
 
 // Whether one more member may fail. Who is missing is seen beside it, and what to do about them is the headline's to say;
@@ -18,7 +20,7 @@ export function members(view) {
   const some = view.members.some((member) => member.voter);
   return h("details", { class: "card", "data-key": "members" },
     h("summary", {}, h("h2", {}, t("section.members")), " ", sign(view.redundant ? "good" : "warn"), standing(view)),
-    h("table", {},
+    sortable(h("table", {},
       head("members.name", "members.role", "members.contact", "members.response", "members.version"),
       h("tbody", {}, view.members.map((member) => {
         const severity = member.removed ? "quiet"
@@ -34,7 +36,7 @@ export function members(view) {
             (member.paths ?? []).filter((path) => path.state === "LOST").map((path) =>
               h("p", { class: "problem" }, word("pathadvice", path.path))),
             some && member.seat && !member.voter && here ? h("p", { class: "problem" }, t("contact.NO_VOTE")) : null),
-          cell("members.response", member.meanResponseMillis == null ? "–" : millis(member.meanResponseMillis),
+          cell("members.response", member.meanResponseMillis == null ? "–" : sortBy(member.meanResponseMillis, millis(member.meanResponseMillis)),
             member.jitterMillis == null ? null : h("small", {}, " ± ", millis(member.jitterMillis)),
             (member.paths ?? []).filter((path) => path.path === "DIRECT").map((path) => h("p", {},
               badge({ UP: "good", LOST: "alarm" }[path.state] ?? "quiet",
@@ -43,5 +45,5 @@ export function members(view) {
               path.state !== "UP" || path.jitterMillis == null ? null
                 : h("small", {}, " ± ", millis(path.jitterMillis))))),
           cell("members.version", member.version ?? "–"));
-      }))));
+      })))));
 }

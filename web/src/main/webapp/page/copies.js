@@ -3,6 +3,8 @@
 import { withCommands } from "./command.js";
 import { h } from "./dom.js";
 import { badge, cell, head } from "./parts.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { bytes, duration, message, minute, number, t, word } from "./text.js";
 
 const LEVELS = { GOOD: "good", LATE: "warn", NONE: "warn", OFF: "quiet" };
@@ -85,10 +87,10 @@ export function copiesPanel(view, instance, told) {
   }
   return h("section", { class: "copies", "data-key": `copies-${instance.name}`, "data-copies": instance.name },
     told?.databases ? [
-      h("table", {},
+      sortable(h("table", {},
         h("caption", {}, t("copies.title"), " ", h("small", {}, schedule(told))),
         head("databases.name", "copies.state", "copies.kept"),
-        h("tbody", {}, told.databases.map((database) => line(told, database)))),
+        h("tbody", {}, told.databases.map((database) => line(told, database))))),
       told.nodes.filter((node) => !node.answered).map((node) =>
         h("p", { class: "because" }, t("copies.silent", { node: node.node }))),
       buttons(view, instance, told),
@@ -120,7 +122,7 @@ function line(told, database) {
   }));
   return h("tr", { "data-key": database.name },
     cell("databases.name", h("strong", {}, database.name), " ", h("small", {}, database.engine?.toLowerCase())),
-    cell("copies.state", age, running && progress(part), part?.state === "FAILED" && [
+    cell("copies.state", sortBy(database.ageSeconds, age), running && progress(part), part?.state === "FAILED" && [
       h("p", { class: "problem" }, message(part)), part.next && h("p", {}, t("next.label"), ": ", withCommands(message(part, "next")))],
     database.copies.map((copy) => [
       copy.waitingSet && copy.node !== told.active && h("span", { class: "because" }, t("copies.waits", { node: copy.node })),

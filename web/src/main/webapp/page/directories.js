@@ -2,6 +2,8 @@
 
 import { h } from "./dom.js";
 import { badge, cell, head } from "./parts.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { duration, message, number, t, word } from "./text.js";
 
 /**
@@ -25,7 +27,7 @@ export function directoryLag({ lagSeconds, maxLagSeconds }) {
 
 /** @param {Directory[]} directories */
 export function directoryTable(directories) {
-  return h("table", {},
+  return sortable(h("table", {},
     h("caption", {}, t("files.title")),
     head("files.path", "services.node", "databases.role", "databases.lag"),
     h("tbody", {}, directories.map((directory) => h("tr", { "data-key": `${directory.path}@${directory.node}` },
@@ -34,5 +36,5 @@ export function directoryTable(directories) {
       cell("services.node", directory.node),
       cell("databases.role", badge(directorySeverity(directory), word("role", directory.role)),
         directory.problem && h("p", { class: "problem" }, message(directory))),
-      cell("databases.lag", directory.role === "PRIMARY" ? directoryLag(directory) : "–")))));
+      cell("databases.lag", directory.role === "PRIMARY" ? sortBy(directory.lagSeconds, directoryLag(directory)) : "–"))))));
 }

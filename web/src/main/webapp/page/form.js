@@ -4,15 +4,12 @@ import { buttons, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { refused } from "./frame.js";
 import { ask, credentials } from "./node.js";
-import { ROOT } from "./root.js";
+import { ROOT, query } from "./root.js";
 import { t } from "./text.js";
 
 export const $ = (id) => document.getElementById(id);
 
-export function query(path, values) {
-  const written = new URLSearchParams(Object.entries(values).filter(([, value]) => value !== "" && value !== undefined));
-  return written.size ? `${path}?${written}` : path;
-}
+export { query };
 
 // A name like host/pc-7 is several steps of a path: proxies refuse a stroke that is written as %2F.
 export const inPath = (name) => name.split("/").map(encodeURIComponent).join("/");

@@ -1,10 +1,13 @@
 // What every page does around its own contents: texts, languages, who is signed in, and asking them in between.
 
+import "./anchor.js";
 import { forgetClusterState, markSilent, showClusterState, watchClusterState } from "./clusterstate.js";
 import { h } from "./dom.js";
+import { showHelp } from "./help.js";
 import { errorNote, loading, pause } from "./loading.js";
-import { forgetWho, learnWho, showMe } from "./me.js";
+import { forgetWho, learnWho, may, showMe } from "./me.js";
 import { Refusal, isSignedIn, leave, whenLeft } from "./node.js";
+import { showSearch } from "./search.js";
 import { loadTexts, t } from "./text.js";
 import { showWho, startWho } from "./who.js";
 
@@ -72,6 +75,8 @@ export async function openPage({ entered, left, draw }) {
     $("all").hidden = !isSignedIn();
     $("page-head").hidden = !isSignedIn();
     showClusterState();
+    showHelp();
+    showSearch(isSignedIn() && may("cluster.read"));
     draw();
   };
   const come = async () => {

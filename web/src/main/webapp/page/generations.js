@@ -14,6 +14,8 @@ import { hideWhatIsNotAllowed } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
 import { severity } from "./situation.js";
+import { sortableIfComplete } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { bytes, clock, duration, message, minute, number, said, t, word } from "./text.js";
 
 const SHOWN = 14;
@@ -197,19 +199,19 @@ function kept() {
     h("h2", {}, t("generations.kept"), " ", h("small", {}, [...use].map(([node, size]) => t("generations.room", { node, size: bytes(size) })).join(" · "))),
     (model.history?.silent ?? []).map((node) => h("p", { class: "because" }, t("copies.silent", { node }))),
     all === null ? h("p", { class: "label" }, t("copies.loading"))
-      : all.length === 0 ? h("p", { class: "label" }, t("generations.none")) : h("table", { class: "kept" },
+      : all.length === 0 ? h("p", { class: "label" }, t("generations.none")) : sortableIfComplete(h("table", { class: "kept" },
         head("generations.from", "generations.size", "generations.duration", "generations.where", "generations.tried"),
         h("tbody", {}, all.slice(0, model.older ? all.length : SHOWN).map(({ key, run, time, sets }) => {
           const each = [...sets.values()];
           return h("tr", { "data-key": key },
-            cell("generations.from", minute(time)),
-            cell("generations.size", bytes(stored(each))),
-            cell("generations.duration", run?.ended ? duration(took(run)) : "–"),
+            cell("generations.from", sortBy(time, minute(time))),
+            cell("generations.size", sortBy(stored(each), bytes(stored(each)))),
+            cell("generations.duration", run?.ended ? sortBy(took(run), duration(took(run))) : "–"),
             cell("generations.where", nodesOf(each)),
             cell("generations.tried", trial(each),
               h("details", {}, h("summary", {}, h("small", {}, t("generations.databases", { number: number(each.length) }))),
                 h("ul", { class: "passed" }, each.map(setLine)))));
-        }))),
+        }))), all.length),
     all?.length > SHOWN && !model.older && h("p", { class: "actions" },
       h("button", { type: "button", "data-what": "older" }, t("generations.older", { number: number(all.length - SHOWN) }))));
 }

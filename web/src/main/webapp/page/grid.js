@@ -2,6 +2,8 @@
 
 import { h } from "./dom.js";
 import { badge, cell, head } from "./parts.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { bytes, clock, duration, number, t, word } from "./text.js";
 
 /**
@@ -42,8 +44,8 @@ function row(job) {
   return h("tr", {},
     cell("jobs.job", h("strong", {}, word("jobkind", job.kind)), " ", job.subject),
     cell("jobs.node", job.node, " ", job.exclusive && h("small", {}, t("jobs.lock"))),
-    cell("jobs.since", clock(job.since)),
-    cell("jobs.progress", progress(job)));
+    cell("jobs.since", sortBy(job.since, clock(job.since))),
+    cell("jobs.progress", sortBy(job.total ? job.done / job.total : null, progress(job))));
 }
 
 /**
@@ -55,6 +57,6 @@ export function jobsCard(jobs, members) {
   return h("section", { class: "card", "data-key": "jobs" },
     h("h2", {}, t("jobs.title")),
     jobs.length === 0 ? h("p", {}, t("jobs.none"))
-      : h("table", { class: "hosts" }, head("jobs.job", "jobs.node", "jobs.since", "jobs.progress"), h("tbody", {}, jobs.map(row))),
+      : sortable(h("table", { class: "hosts" }, head("jobs.job", "jobs.node", "jobs.since", "jobs.progress"), h("tbody", {}, jobs.map(row)))),
     unseen.length > 0 && h("p", {}, h("small", {}, t("jobs.incomplete", { names: unseen.map((member) => member.name).join(", ") }))));
 }

@@ -23,6 +23,11 @@ export function may(permission) {
   return me?.permissions.includes(permission) ?? false;
 }
 
+// Whether a built-in service is set up on this node.
+export function hasPart(part) {
+  return me?.parts?.includes(part) ?? false;
+}
+
 export async function learnWho() {
   me = isSignedIn() ? await ask("session") : null;
   showMe();

@@ -11,6 +11,8 @@ import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { duration, millis, t, word } from "./text.js";
 
 const CLOCK_MILLIS = 2000;
@@ -60,9 +62,9 @@ function row(member) {
   return h("tr", { "data-key": member.name },
     cell("members.name", h("strong", {}, member.name), " ", h("small", {}, member.address), h("br"), h("small", {}, word("memberrole", member.role))),
     cell("members.contact", contact(member)),
-    cell("members.response", member.meanResponseMillis == null ? "–" : millis(member.meanResponseMillis),
+    cell("members.response", member.meanResponseMillis == null ? "–" : sortBy(member.meanResponseMillis, millis(member.meanResponseMillis)),
       member.jitterMillis == null ? null : h("small", {}, " ± ", millis(member.jitterMillis))),
-    cell("members.clock", clockOf(host)),
+    cell("members.clock", sortBy(host?.clockAheadMillis, clockOf(host))),
     cell("members.vote", vote(member)),
     cell("members.hazelcast", membership(member)),
     cell("members.version", member.version ?? "–"),
@@ -77,9 +79,9 @@ function page() {
     !view ? !model.silent && loading() : [
       h("section", { class: "card", "data-key": "members", "aria-label": t("members.title") },
         h("p", { class: "facts" }, sign(view.redundant ? "good" : "warn"), standing(view)),
-        h("table", { class: "hosts" },
+        sortable(h("table", { class: "hosts" },
           head("members.name", "members.contact", "members.response", "members.clock", "members.vote", "members.hazelcast", "members.version", "people.do"),
-          h("tbody", {}, view.members.map(row))),
+          h("tbody", {}, view.members.map(row)))),
         heartbeatNote(view.members)),
       (view.members.some(isMissing) || model.invitation?.leftMillis > 0) && invitationCard(view.members, model.invitation),
       jobsCard(model.jobs, view.members),

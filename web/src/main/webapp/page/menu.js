@@ -3,7 +3,7 @@
 import "./top.js";
 import { h } from "./dom.js";
 import { GROUPS } from "./places.js";
-import { ROOT } from "./root.js";
+import { PAGE, ROOT } from "./root.js";
 import { t } from "./text.js";
 
 const SVG = "http://www.w3.org/2000/svg";
@@ -16,13 +16,12 @@ function icon(outline) {
   return image;
 }
 
-const here = location.pathname.slice(ROOT.length).replace(/\.html$/, "") || "index";
 const groups = GROUPS.map((group, index) => {
   const label = h("span", { id: `menu-group-${index}` });
   const ways = group.places.map((place) => ({
     place, link: h("a", {
       id: place.id ?? place.page.split("/").pop(), href: `${ROOT}${place.page}.html`,
-      "aria-current": place.page === here ? "page" : place.detail === here && "true",
+      "aria-current": place.page === PAGE ? "page" : place.detail === PAGE && "true",
     }),
   }));
   const box = h("div", { role: "group", "aria-labelledby": label.id }, h("p", {}, icon(group.icon), label), ways.map((way) => way.link));
@@ -63,7 +62,7 @@ export function showMenu(signedIn, may, parts) {
     for (const { place, link } of ways) {
       link.hidden = place.needs !== undefined && !may(place.needs) || place.part !== undefined && !parts.includes(place.part);
       link.textContent = t(place.title);
-      if (place.page === here) {
+      if (place.page === PAGE) {
         document.getElementById("name").textContent = t(place.title);
       }
     }

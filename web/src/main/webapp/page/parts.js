@@ -14,7 +14,7 @@ export function badge(severity, text) {
 }
 
 export function head(...labels) {
-  return h("thead", {}, h("tr", {}, labels.map((label) => h("th", { scope: "col" }, t(label)))));
+  return h("thead", {}, h("tr", {}, labels.map((label) => h("th", { scope: "col", "data-column": label }, t(label)))));
 }
 
 export function cell(label, ...content) {

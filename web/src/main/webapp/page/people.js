@@ -6,6 +6,8 @@ import { loadState, openPage, readUntilAnswered, refused } from "./frame.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { cell, head } from "./parts.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { changeDirectory, changeProvider, readSources, sources } from "./sources.js";
 import { clock, t } from "./text.js";
 
@@ -32,13 +34,13 @@ function day(iso) {
 function accounts() {
   return h("section", { class: "card", "aria-label": t("people.title") },
     h("h2", {}, t("people.title")),
-    model.accounts.length === 0 ? h("p", {}, t("people.none")) : h("table", {},
+    model.accounts.length === 0 ? h("p", {}, t("people.none")) : sortable(h("table", {},
       head("who.name", "people.role", "people.since", "people.here", "people.do"),
       h("tbody", {}, model.accounts.map((one) => h("tr", {},
-        cell("who.name", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("people.since", day(one.since)),
+        cell("who.name", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("people.since", sortBy(one.since, day(one.since))),
         // A day in itself, whatever the hour is where this is read.
-        cell("people.here", one.here ? day(`${one.here}T12:00:00`) : "–"),
-        cell("people.do", button("people.change", "account", one.name)))))),
+        cell("people.here", one.here ? sortBy(one.here, day(`${one.here}T12:00:00`)) : "–"),
+        cell("people.do", button("people.change", "account", one.name))))))),
     h("p", { class: "actions" }, button("people.add", "add", "", "main")));
 }
 
@@ -56,11 +58,11 @@ function tokens() {
   return h("section", { class: "card", "aria-label": t("people.tokens") },
     h("h2", {}, t("people.tokens")),
     h("p", { class: "label" }, t("people.tokens-why")),
-    model.tokens.length === 0 ? null : h("table", {},
+    model.tokens.length === 0 ? null : sortable(h("table", {},
       head("people.program", "people.role", "people.until", "people.by", "people.do"),
       h("tbody", {}, model.tokens.map((one) => h("tr", {},
-        cell("people.program", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("people.until", day(one.until)),
-        cell("people.by", one.by || "root"), cell("people.do", button("people.remove", "untoken", one.name)))))),
+        cell("people.program", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("people.until", sortBy(one.until, day(one.until))),
+        cell("people.by", one.by || "root"), cell("people.do", button("people.remove", "untoken", one.name))))))),
     h("p", { class: "actions" }, button("people.add-token", "token", "")));
 }
 

@@ -17,6 +17,8 @@ import { cell, fact, head, sign } from "./parts.js";
 import { servicesCard } from "./services.js";
 import { setAsideCard } from "./setaside.js";
 import { ACTIONS, assess, offer } from "./situation.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { both, clock, duration, message, millis, number, said, t, word } from "./text.js";
 import { whyPanel } from "./why.js";
 
@@ -115,7 +117,7 @@ function losses(why, instance) {
 
 function past(moves) {
   return h("section", { class: "card", id: "past", "data-key": "past" }, h("h2", {}, t("moves.title")),
-    moves.length === 0 ? h("p", {}, t("moves.none")) : h("table", { class: "moves" },
+    moves.length === 0 ? h("p", {}, t("moves.none")) : sortable(h("table", { class: "moves" },
       head("events.when", "events.what", "moves.why", "moves.outage"),
       h("tbody", {}, moves.map((move) => h("tr", { "data-key": move.epoch, class: move.succeeded ? null : "alarm" },
         cell("events.when", h("time", { datetime: move.time }, both(move.time))),
@@ -124,7 +126,7 @@ function past(moves) {
           h("ol", { class: "phases" }, move.phases.filter((one) => one.millis !== null).map((one) =>
             h("li", {}, word("movephase", one.phase), " ", h("small", {}, millis(one.millis))))))),
         cell("moves.why", word("reason", move.reason)),
-        cell("moves.outage", move.succeeded ? duration(outage(move) / 1000) : "–"))))));
+        cell("moves.outage", move.succeeded ? sortBy(outage(move), duration(outage(move) / 1000)) : "–")))))));
 }
 
 function facts(view, group, instance) {

@@ -6,6 +6,8 @@ import { ask } from "./node.js";
 import { cell, head } from "./parts.js";
 import { columnChoices, isMapped, parsedRows, showChoices, withChoice } from "./sheetcolumns.js";
 import { isBusy, progressDisplay, runJob, withProgress } from "./sheetjob.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { minute, number, t } from "./text.js";
 
 const ENCODINGS = ["UTF-8", "UTF-16LE", "GB18030", "Big5", "EUC-KR", "Shift_JIS", "windows-1252"];
@@ -59,10 +61,10 @@ function preview() {
 }
 
 function past() {
-  return h("table", {}, h("caption", {}, t("sheet.past")), head("sheet.when", "sheet.by", "sheet.rows", "sheet.do"),
-    h("tbody", {}, model.past.map((one) => h("tr", {}, cell("sheet.when", minute(one.at)), cell("sheet.by", one.who), cell("sheet.rows", number(one.rows)),
+  return sortable(h("table", {}, h("caption", {}, t("sheet.past")), head("sheet.when", "sheet.by", "sheet.rows", "sheet.do"),
+    h("tbody", {}, model.past.map((one) => h("tr", {}, cell("sheet.when", sortBy(one.at, minute(one.at))), cell("sheet.by", one.who), cell("sheet.rows", number(one.rows)),
       cell("sheet.do", one.undone ? t("sheet.undone", { at: minute(one.undone), left: number(one.left) })
-        : h("button", { type: "button", class: "quiet", "data-sheet": "undo", "data-id": one.id, disabled: isBusy() }, t("sheet.undo")))))));
+        : h("button", { type: "button", class: "quiet", "data-sheet": "undo", "data-id": one.id, disabled: isBusy() }, t("sheet.undo"))))))));
 }
 
 // `act` does something and shows what came of it; `read` reads the page anew.

@@ -5,16 +5,19 @@ import { $, field, form, save, send } from "../page/form.js";
 import { actions, button, card, choice, deeds, get, mark, openListing, small, table } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { readSheets, sheets } from "../page/sheets.js";
+import { ServerOrder, sortable } from "../page/sorting.js";
 import { number, t } from "../page/text.js";
 
 const wanted = new URLSearchParams(location.search);
 const model = { text: wanted.get("find") ?? "", home: wanted.get("home") ?? "", state: null, found: null, total: 0, next: "", silent: null, problem: null };
+const order = new ServerOrder({ "presence.name": "name", "presence.home": "home" }, "name", () => act(() => read()));
 
 async function read(after = "") {
   const { text, home } = model;
-  const page = await get("presence/users", { text, home, after });
+  const sort = order.parameter(after);
+  const page = await get("presence/users", { text, home, sort, after });
   model.state = await get("presence");
-  if (text === model.text && home === model.home) {
+  if (text === model.text && home === model.home && order.accept(sort, after)) {
     Object.assign(model, { found: after ? [...model.found, ...page.users] : page.users, total: page.total, next: page.next });
   }
   if (may("presence.change")) {
@@ -34,10 +37,10 @@ function users() {
   const change = may("presence.change");
   return card("presence.users",
     model.total > 0 && small(t("presence.shown", { shown: number(model.found.length), total: number(model.total) })),
-    table(model.found, model.text || model.home ? "presence.none-fits" : "presence.no-users",
+    sortable(table(model.found, model.text || model.home ? "presence.none-fits" : "presence.no-users",
       ["presence.name", (one) => [`${one.name}@${model.state.domain}`, small(one.directory && t("presence.directory"))]], ["presence.home", home],
       ["presence.waiting", (one) => number(one.waiting)],
-      change && ["presence.do", (one) => deeds(button("presence.change", "change", one.name), button("presence.remove", "remove", one.name))]),
+      change && ["presence.do", (one) => deeds(button("presence.change", "change", one.name), button("presence.remove", "remove", one.name))]), order),
     actions(change && button("presence.add", "add", "", "main"), model.next && button("presence.more", "more"), change && button("presence.export", "export")));
 }
 

@@ -6,6 +6,7 @@ import { refused } from "../page/frame.js";
 import { actions, button, card, get, mark, openListing, small, table } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { isSignedIn } from "../page/node.js";
+import { sortable } from "../page/sorting.js";
 import { number, t } from "../page/text.js";
 
 const AGAIN = 2000;
@@ -34,11 +35,11 @@ function homes() {
   const { homes: all, homeless, waiting, assignment, domain } = model.state;
   return card("presence.homes",
     small(`${domain} · ${t(`presence.assignment-${assignment}`)}`),
-    table(all, "presence.no-homes",
+    sortable(table(all, "presence.no-homes",
       ["presence.home", (one) => [h("a", { href: query("../instance.html", { name: one.name }) }, one.name), small(one.address, "mono")]],
       ["presence.served", served],
       ["presence.homed", (one) => may("presence.users") ? h("a", { href: query("chat-users.html", { home: one.name }) }, number(one.users)) : number(one.users)],
-      ["presence.where", where]),
+      ["presence.where", where])),
     homeless > 0 && h("p", {}, mark("warn", t("presence.homeless", { count: number(homeless) }))),
     small(t("presence.waiting-all", { count: number(waiting) })),
     actions(may("presence.move") && all.some((one) => astray(one) > 0) && button("presence.send-home", "send-home")));
@@ -60,11 +61,11 @@ const counter = (name) => (one) => [number(one.counters[name]), small(name, "cou
 
 function servers() {
   return card("presence.servers",
-    table(model.state.servers, "presence.no-servers",
+    sortable(table(model.state.servers, "presence.no-servers",
       ["presence.node", (one) => [one.node, small(one.report.version && `ejabberd ${one.report.version}`)]], ["presence.state", condition],
       ["presence.active", counter("JsmSessionsClient")], ["presence.inactive", counter("JsmSessionsClientInactive")],
       ["presence.composed", counter("JsmSessionsComposed")],
-      may("presence.move") && ["presence.do", (one) => one.drained ? button("presence.undrain", "undrain", one.node) : button("presence.drain", "drain", one.node)]));
+      may("presence.move") && ["presence.do", (one) => one.drained ? button("presence.undrain", "undrain", one.node) : button("presence.drain", "drain", one.node)])));
 }
 
 function dual() {

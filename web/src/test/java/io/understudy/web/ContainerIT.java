@@ -68,6 +68,17 @@ class ContainerIT {
     }
 
     @Test
+    void manualIsServedWithoutSignIn() throws Exception {
+        HttpResponse<String> page = get("manual/console.html", false);
+        assertTrue(page.body().contains("<h2 id=\"search\">"), page.body());
+        assertEquals(200, get("manual/images/dashboard.png", false).statusCode());
+        assertEquals(404, get("manual/missing.html", false).statusCode());
+        assertEquals(
+                "manual/index.html",
+                get("manual", false).headers().firstValue("Location").orElseThrow());
+    }
+
+    @Test
     void aRefusalReachesTheCallerWithItsCode() throws Exception {
         HttpResponse<String> answer = get("api/v1/cluster", true);
         assertEquals(503, answer.statusCode());

@@ -23,6 +23,7 @@ import io.understudy.web.https.CertificateSource;
 import io.understudy.web.https.FakeCertificates;
 import io.understudy.web.json.BodyLimit;
 import io.understudy.web.json.JsonBody;
+import io.understudy.web.manual.ManualServlet;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.node.RememberingNode;
 import io.understudy.web.notice.FakeNotices;
@@ -33,6 +34,7 @@ import io.understudy.web.security.AccessFilter;
 import io.understudy.web.security.AccessGate;
 import io.understudy.web.security.AdminToken;
 import io.understudy.web.security.FailedAttempts;
+import io.understudy.web.security.SecurityHeaders;
 import io.understudy.web.services.FakeServices;
 import io.understudy.web.services.ServiceSource;
 import java.io.IOException;
@@ -119,6 +121,9 @@ final class RestServer implements AutoCloseable {
                         "events", new EventStream(new FixedSource(node), gate(tokenFile), waiters));
         stream.addMapping(EventStream.PATH);
         stream.setAsyncSupported(true);
+        context.addServlet("manual", new ManualServlet()).addMapping("/manual/*");
+        context.addFilter("headers", new SecurityHeaders())
+                .addMappingForUrlPatterns(null, "/manual/*");
         context.deploy(http);
         // The pages as they are in the sources, and the libraries that the build unpacks.
         StaticHttpHandler pages =

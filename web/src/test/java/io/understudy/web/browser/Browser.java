@@ -52,6 +52,8 @@ public final class Browser implements AutoCloseable {
 
     /** The codes that tell a browser which key it is: name, code of the key, text. */
     public enum Key {
+        DOWN("ArrowDown", 40, ""),
+        SLASH("/", 191, "/"),
         ENTER("Enter", 13, "\r"),
         ESCAPE("Escape", 27, ""),
         TAB("Tab", 9, "");
