@@ -6,7 +6,7 @@ import { pause, retryButton } from "./loading.js";
 import { ask, isSignedIn } from "./node.js";
 import { sign } from "./parts.js";
 import { ROOT } from "./root.js";
-import { assess } from "./situation.js";
+import { assess, clusterAlarm } from "./situation.js";
 import { number, said, t } from "./text.js";
 
 /**
@@ -106,7 +106,7 @@ export function showClusterState() {
   const known = isSignedIn() ? overview : null;
   const seconds = silentSince === null || !isSignedIn() ? 0 : Math.round((Date.now() - silentSince) / 1000);
   const silent = seconds >= SILENT_SECONDS;
-  const worst = known ? assess(known.cluster)[0] : undefined;
+  const worst = known ? clusterAlarm(known.cluster) ?? assess(known.cluster)[0] : undefined;
   const { cluster, node } = known?.cluster ?? identity;
   morph(document.getElementById("cluster-state"), h("div", { id: "cluster-state" },
     isSignedIn() && cluster && h("span", { class: "where" },
@@ -152,8 +152,9 @@ function silenceLine(seconds) {
     peerLinks(), retryButton());
 }
 
-/** @param {{ what: object, instance: { name: string } }} worst */
+/** @param {{ what: object, instance: { name: string } | null }} worst */
 function outageLine({ what, instance }) {
   return h("div", { class: "trouble alarm", "data-key": "outage", role: "alert" }, sign("alarm"), h("p", {}, said(what)),
-    h("a", { href: `${ROOT}instance.html?name=${encodeURIComponent(instance.name)}` }, t("overview.open", { instance: instance.name })));
+    !instance ? h("a", { href: `${ROOT}alarms.html` }, t("alarms.open"))
+      : h("a", { href: `${ROOT}instance.html?name=${encodeURIComponent(instance.name)}` }, t("overview.open", { instance: instance.name })));
 }

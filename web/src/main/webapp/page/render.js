@@ -11,11 +11,13 @@ import { loading } from "./loading.js";
 import { drawing } from "./pair.js";
 import { sign } from "./parts.js";
 import { protectionCard } from "./protection.js";
-import { assess, gravestFirst, isOutOfSight } from "./situation.js";
+import { assess, clusterAlarm, gravestFirst, isOutOfSight } from "./situation.js";
 import { duration, number, t } from "./text.js";
 
 // So many lines are shown without being unfolded.
 const FEW = 12;
+// A healthy instance must not say "no action is needed" under an alarm of the cluster.
+const NO_ADVICE = { key: "", text: "" };
 const MOST_NOTES = 12;
 const COUNTED = ["alarm", "warn", "busy", "away", "good"];
 
@@ -25,6 +27,7 @@ export function page(model) {
     return h("main", { id: "all" }, stale(model) || loading());
   }
   const found = assess(view);
+  const alarm = clusterAlarm(view);
   const unseen = found.some(({ instance }) => isOutOfSight(instance));
   const lines = others.flatMap(({ sinceMillis, ...alike }) => Object.entries(sinceMillis).map(([name, since]) =>
     ({ ...alike, name, since, severity: alike.gravity.toLowerCase(), unseen })));
@@ -32,9 +35,10 @@ export function page(model) {
   return h("main", { id: "all", class: model.staleSeconds ? "old" : null },
     stale(model),
     operation(model),
+    alarm && banner(alarm, view.node, h("p", {}, h("a", { href: "alarms.html" }, t("alarms.open")))),
     all.length === 0 ? nothingYet() : all.length > 1 && counts(all),
-    all.length > 1 && found.length === 0 && allWell(all.length),
-    found.map((one) => matter(view, one, model.evidence[one.instance.name])),
+    all.length > 1 && found.length === 0 && !alarm && allWell(all.length),
+    found.map((one) => matter(view, alarm && one.severity === "good" ? { ...one, next: NO_ADVICE } : one, model.evidence[one.instance.name])),
     copyFindings(model).slice(0, MOST_NOTES).map((one) => note(one, " ", linkTo(one.instance.name))),
     backupWarning(model.backup),
     h("div", { id: "dashboard-slot", "data-key": "dashboard", "data-slot": true }),

@@ -29,12 +29,18 @@ export function isOutOfSight({ headline }) {
 
 // The headlines of all instances as the node tells them, the gravest first.
 export function assess(view) {
-  return gravestFirst(view.groups.flatMap((group) => group.instances.map((instance) => {
-    const { what, why, next, sinceMillis, remedy } = instance.headline;
-    // By the node's own clock: an answer that grows old tells the same time.
-    const since = sinceMillis == null ? null : Date.parse(view.time) - sinceMillis;
-    return { severity: severity(instance), what, why, next, since, sinceMillis, remedy, instance };
-  })));
+  return gravestFirst(view.groups.flatMap((group) => group.instances.map((instance) => entry(view, instance.headline, instance))));
+}
+
+// The cluster's headline if it is an alarm of no instance, such as a full disk.
+export function clusterAlarm(view) {
+  return view.headline && !view.headline.instance ? entry(view, view.headline, null) : null;
+}
+
+function entry(view, { gravity, what, why, next, sinceMillis, remedy }, instance) {
+  // By the node's own clock: an answer that grows old tells the same time.
+  const since = sinceMillis == null ? null : Date.parse(view.time) - sinceMillis;
+  return { severity: gravity.toLowerCase(), what, why, next, since, sinceMillis, remedy, instance };
 }
 
 export function gravestFirst(found) {

@@ -45,6 +45,7 @@ record NodeApiFactory(
                 new ServiceLogs(node.name(), context.data(), cluster.server(), cluster.client());
         return new Node(
                 views,
+                status.alarms().exchange(),
                 status.infos(),
                 status.metrics()::samples,
                 status.explanations(),

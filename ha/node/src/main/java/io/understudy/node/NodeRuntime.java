@@ -81,6 +81,7 @@ public final class NodeRuntime implements AutoCloseable {
             // NODE_STARTED must precede the events of the recovery loops.
             history.events().started(ProductVersion.current());
             recovery.start(cluster);
+            status.alarms().start(context, executors, status.views());
             cluster.peering()
                     .whenMemberMoved(() -> executors.workers().execute(recoveries::reconfigure));
             cluster.peering().followAddresses(new NodeFileAddresses(nodeFile, System.getenv()));

@@ -22,7 +22,11 @@ import java.util.function.LongSupplier;
 
 /** The read-only views of a node: cluster status, metrics, node information and explanations. */
 record StatusSubsystem(
-        ClusterViews views, Measurements metrics, NodeInfos infos, Explanations explanations) {
+        ClusterViews views,
+        Measurements metrics,
+        NodeInfos infos,
+        Explanations explanations,
+        AlarmSubsystem alarms) {
 
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CASTING_INTERVAL = Duration.ofSeconds(1);
@@ -39,6 +43,7 @@ record StatusSubsystem(
         Configurations configurations = cluster.configurations();
         Clock wall = context.wall();
         LongSupplier nanos = context.nanos();
+        AlarmSubsystem alarms = AlarmSubsystem.create(context, cluster);
         OutageWatch outages = new OutageWatch();
         ClusterViews views =
                 new ClusterViews(
@@ -52,6 +57,7 @@ record StatusSubsystem(
                         recovery.maintenance(),
                         history.moves(),
                         new HeadlineFacts(history.times(), outages, history.changes(), nanos, wall),
+                        alarms.registry(),
                         nanos,
                         wall);
 
@@ -89,7 +95,7 @@ record StatusSubsystem(
                         history.recorder(),
                         cluster.server(),
                         cluster.client());
-        return new StatusSubsystem(views, metrics, infos, explanations);
+        return new StatusSubsystem(views, metrics, infos, explanations, alarms);
     }
 
     private static CastingViews watchCasting(

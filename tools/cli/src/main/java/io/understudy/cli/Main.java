@@ -20,6 +20,8 @@ import io.understudy.cli.act.SetAsideDropCommand;
 import io.understudy.cli.act.SetAsideListCommand;
 import io.understudy.cli.act.StoreResetCommand;
 import io.understudy.cli.act.UnpairCommand;
+import io.understudy.cli.alarm.AlarmsCommand;
+import io.understudy.cli.alarm.CheckCommand;
 import io.understudy.cli.arbiter.ArbiterCommands;
 import io.understudy.cli.backup.ClusterBackupCommands;
 import io.understudy.cli.backup.CompareCommand;
@@ -143,6 +145,8 @@ public final class Main {
         tree.add("apply", ApplyCommand::new);
         tree.add("config", ConfigCommands::create);
         tree.add("status", StatusCommand::new);
+        tree.add("alarms", AlarmsCommand::create);
+        tree.add("check", CheckCommand::new);
         tree.add("ha-info", c -> new InfoCommand(c, "ha-info", SavedInfos::ha));
         tree.add("server-info", c -> new InfoCommand(c, "server-info", SavedInfos::server));
         tree.add("authority", AuthorityCommand::new);
@@ -227,7 +231,7 @@ public final class Main {
                         ExitCode.USAGE,
                         UsageErrors.text(e, console.messages()),
                         console.messages().text("usage.next", command)));
-        return ExitCode.USAGE;
+        return e.getCommandLine().getCommandSpec().exitCodeOnInvalidInput();
     }
 
     private static int failed(Exception e, Console console) throws Exception {

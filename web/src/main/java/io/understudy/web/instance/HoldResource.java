@@ -1,11 +1,12 @@
 package io.understudy.web.instance;
 
-import io.understudy.core.time.DurationText;
+import io.understudy.core.instance.InstanceName;
 import io.understudy.node.face.HoldOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
+import io.understudy.web.problem.EndTime;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
@@ -20,11 +21,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.SecurityContext;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
-import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
@@ -58,16 +54,18 @@ public class HoldResource {
             throw Malformed.because(Phrase.of("hold-needs"));
         }
         AuditNote.comment(request, body.reason());
+        InstanceName instance = source.instance(name);
+        EndTime end = EndTime.parse(body.lasts(), body.until());
         return HoldView.of(
                 source.node()
                         .holds()
                         .hold(
                                 new HoldOrder(
-                                        source.instance(name),
+                                        instance,
                                         caller.getUserPrincipal().getName(),
                                         body.reason() == null ? "" : body.reason(),
-                                        lasts(body),
-                                        until(body),
+                                        end.lasts(),
+                                        end.until(),
                                         Boolean.TRUE.equals(body.replace()))));
     }
 
@@ -84,33 +82,5 @@ public class HoldResource {
                 source.node()
                         .holds()
                         .release(source.instance(name), caller.getUserPrincipal().getName()));
-    }
-
-    private static Optional<Duration> lasts(HoldRequest body) throws RefusedException {
-        if ((body.lasts() == null) == (body.until() == null)) {
-            throw Malformed.because(Phrase.of("either-or", "for", "until"));
-        }
-        if (body.lasts() == null) {
-            return Optional.empty();
-        }
-        Optional<Duration> lasts = DurationText.parse(body.lasts());
-        if (lasts.isEmpty()) {
-            throw Malformed.because(Phrase.of("for-is", body.lasts(), Phrase.of("write-duration")));
-        }
-        return lasts;
-    }
-
-    private static Optional<Instant> until(HoldRequest body) throws RefusedException {
-        if (body.until() == null) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(OffsetDateTime.parse(body.until()).toInstant());
-        } catch (DateTimeParseException e) {
-            throw Malformed.value(
-                    "until",
-                    body.until(),
-                    Phrase.of("write-offset-time", "2026-01-02T15:30:00+01:00"));
-        }
     }
 }

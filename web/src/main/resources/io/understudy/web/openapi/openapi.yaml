@@ -823,6 +823,101 @@ paths:
                 $ref: "#/components/schemas/About"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/alarms:
+    get:
+      tags:
+      - "alarms"
+      operationId: "alarms"
+      summary: "List the open alarms, the most urgent first"
+      x-permission: "cluster.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlarmsView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/alarms/{id}/acknowledge:
+    post:
+      tags:
+      - "alarms"
+      operationId: "alarmAcknowledge"
+      summary: "Acknowledge an alarm: no reminders until it clears or gets worse"
+      x-permission: "alarm.handle"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AcknowledgeRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlarmsView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/alarms/{id}/resume:
+    post:
+      tags:
+      - "alarms"
+      operationId: "alarmResume"
+      summary: "Resume the alerts of an acknowledged or silenced alarm"
+      x-permission: "alarm.handle"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlarmsView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/alarms/{id}/silence:
+    post:
+      tags:
+      - "alarms"
+      operationId: "alarmSilence"
+      summary: "Silence an alarm: no alerts for up to 30 days, unless it gets worse"
+      description: "Give either `for` (like `2h`) or `until` (ISO 8601 with offset)."
+      x-permission: "alarm.handle"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SilenceRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlarmsView"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/audit:
     get:
       tags:
@@ -6113,6 +6208,13 @@ components:
           format: "int64"
       required:
       - "version"
+    AcknowledgeRequest:
+      type: "object"
+      properties:
+        comment:
+          type:
+          - "string"
+          - "null"
     ActionRequest:
       type: "object"
       properties:
@@ -6139,6 +6241,120 @@ components:
           type:
           - "string"
           - "null"
+    AlarmOperatorNote:
+      type: "object"
+      properties:
+        by:
+          type:
+          - "string"
+          - "null"
+        comment:
+          type:
+          - "string"
+          - "null"
+        time:
+          type:
+          - "string"
+          - "null"
+        until:
+          type:
+          - "string"
+          - "null"
+    AlarmState:
+      type: "string"
+      enum:
+      - "ACTIVE"
+      - "ACKNOWLEDGED"
+      - "SILENCED"
+      - "HIDDEN"
+    AlarmView:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+        severity:
+          type:
+          - "string"
+          - "null"
+        state:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AlarmState"
+        instance:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
+        object:
+          type:
+          - "string"
+          - "null"
+        since:
+          type:
+          - "string"
+          - "null"
+        what:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ExplanationSentence"
+        why:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ExplanationSentence"
+        effect:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ExplanationSentence"
+        next:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ExplanationSentence"
+        remedy:
+          type:
+          - "string"
+          - "null"
+        hiddenBy:
+          type:
+          - "string"
+          - "null"
+        note:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AlarmOperatorNote"
+    AlarmsView:
+      type: "object"
+      properties:
+        cluster:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
+        time:
+          type:
+          - "string"
+          - "null"
+        headline:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/Headline"
+        alarms:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AlarmView"
     ApplyView:
       type: "object"
       properties:
@@ -7738,6 +7954,12 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/ProtectionView"
+        alarms:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AlarmView"
         redundancyProblemMessage:
           $ref: "#/components/schemas/Phrase"
       required:
@@ -12443,6 +12665,21 @@ components:
           type: "boolean"
       required:
       - "everywhere"
+    SilenceRequest:
+      type: "object"
+      properties:
+        for:
+          type:
+          - "string"
+          - "null"
+        until:
+          type:
+          - "string"
+          - "null"
+        comment:
+          type:
+          - "string"
+          - "null"
     SplitReport:
       type: "object"
       properties:

@@ -95,6 +95,7 @@ class PeerProtocolTest {
         assertEquals(
                 new TreeSet<>(
                         Set.of(
+                                "call /alarms",
                                 "stream /cluster-backup/discard",
                                 "stream /cluster-backup/probe",
                                 "stream /cluster-backup/replace",

@@ -5,6 +5,8 @@ import io.understudy.access.api.AccessServices;
 import io.understudy.cluster.configuration.ConfigurationVersion;
 import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.document.YamlDocument;
+import io.understudy.core.alarm.AlarmHistory;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.change.GroupDiff;
 import io.understudy.core.config.change.OrdinaryChange;
 import io.understudy.core.config.group.GroupConfiguration;
@@ -33,6 +35,7 @@ import io.understudy.core.view.OperationView;
 import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.SetAsideView;
 import io.understudy.core.view.WitnessView;
+import io.understudy.node.alarm.AlarmRegistry;
 import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.ConfigurationHistory;
 import io.understudy.node.face.Actions;
@@ -65,8 +68,10 @@ import io.understudy.node.face.ShapeView;
 import io.understudy.node.face.Status;
 import io.understudy.node.face.Witnesses;
 import io.understudy.text.Phrase;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -153,8 +158,20 @@ public final class RememberingNode
     /** How every operation stands. */
     public volatile String operationState = "RUNNING";
 
+    /** What the health checks find. */
+    public volatile List<Fault> faults = List.of();
+
+    private volatile AlarmRegistry alarms = newAlarms();
+
+    private AlarmRegistry newAlarms() {
+        Clock wall = Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
+        return new AlarmRegistry(() -> faults, AlarmHistory.EMPTY, wall, System::nanoTime);
+    }
+
     /** Forgets everything. */
     public void reset() {
+        faults = List.of();
+        alarms = newAlarms();
         commands.clear();
         stops.clear();
         setAside.clear();
@@ -242,19 +259,22 @@ public final class RememberingNode
         if (failure != null) {
             throw failure;
         }
-        return new ClusterView(
-                "campus",
-                "alpha",
-                "1",
-                "2026-01-01T00:00:00Z",
-                inForce.version(),
-                casting == null || casting.peerConfigured() != null,
-                null,
-                members,
-                groups,
-                null,
-                casting,
-                Protections.of("alpha", casting, List.of(), false));
+        ClusterView view =
+                new ClusterView(
+                        "campus",
+                        "alpha",
+                        "1",
+                        "2026-01-01T00:00:00Z",
+                        inForce.version(),
+                        casting == null || casting.peerConfigured() != null,
+                        null,
+                        members,
+                        groups,
+                        null,
+                        casting,
+                        Protections.of("alpha", casting, List.of(), false),
+                        List.of());
+        return faults.isEmpty() ? view : alarms.addTo(view, List.of());
     }
 
     @Override
@@ -660,6 +680,8 @@ public final class RememberingNode
     public Node node() {
         return new Node(
                 this,
+                (alarm, state, until, by, comment) ->
+                        alarms.setState(alarm, state, until, by, comment),
                 this,
                 this::samples,
                 this,

@@ -8,11 +8,14 @@ import io.understudy.alerts.rule.DispatcherElection;
 import io.understudy.alerts.rule.DueNotifications;
 import io.understudy.alerts.rule.NotificationRules;
 import io.understudy.alerts.rule.NotificationText;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
 import io.understudy.text.Phrase;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -103,6 +106,37 @@ final class AlertDispatcher {
         return state;
     }
 
+    /** Returns a fault for each destination to which delivery keeps failing. Thread-safe. */
+    List<Fault> failingDestinations() {
+        List<Fault> faults = new ArrayList<>();
+        Map<String, DeliveryState> all = state.map(AlertState::courses).orElse(Map.of());
+        for (AlertDestination to : settings.get().destinations()) {
+            DeliveryState progress = all.get(to.name());
+            if (progress != null && progress.failures() >= FAILURE_THRESHOLD) {
+                faults.add(
+                        Fault.of(
+                                        "NOTICES_FAIL",
+                                        Severity.WARNING,
+                                        to.name(),
+                                        progress.failures(),
+                                        progress.problem().asClause())
+                                .about(to.name()));
+            }
+        }
+        return faults;
+    }
+
+    /** Ends the back-off of a destination that has accepted a test alert. Thread-safe. */
+    void tested(String destination, NotificationText test) {
+        later(
+                () -> {
+                    if (tells && failures(destination) > 0) {
+                        again.remove(destination);
+                        delivered(generation, destination, test);
+                    }
+                });
+    }
+
     /** Returns the dispatcher as far as this node knows. */
     Optional<NodeName> dispatcher() {
         return tells
@@ -148,7 +182,7 @@ final class AlertDispatcher {
         }
         if (tells) {
             read(wanted);
-            keep(NotificationRules.look(present(), cluster.instances(), wanted, wall.instant()));
+            keep(NotificationRules.look(present(), cluster.alarms(), wanted, wall.instant()));
             deliver(wanted);
         }
     }

@@ -3,13 +3,15 @@ package io.understudy.alerts.delivery;
 import io.understudy.alerts.api.Alerts;
 import io.understudy.alerts.config.AlertDestination.Channel;
 import io.understudy.alerts.config.AlertSettings;
+import io.understudy.alerts.rule.AlarmAlerts;
 import io.understudy.alerts.rule.Alert;
 import io.understudy.alerts.rule.AlertState;
-import io.understudy.alerts.rule.InstanceAlerts;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.cluster.peer.ClusterCipher;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.EventView;
 import io.understudy.host.thread.Coalesced;
@@ -117,8 +119,8 @@ public final class AlertRuntime implements AutoCloseable {
     private record NodeAlertSource(NodeAccess node) implements AlertSource {
 
         @Override
-        public List<Alert> instances() {
-            return InstanceAlerts.of(node.view());
+        public List<Alert> alarms() {
+            return AlarmAlerts.of(node.view());
         }
 
         @Override
@@ -153,6 +155,7 @@ public final class AlertRuntime implements AutoCloseable {
                             return announcement.book() != null || dispatcher.book().isPresent();
                         });
         service.serve();
+        node.checks().register("alerts", POLL_INTERVAL, this::faults);
         node.whenHappened(this::happened);
         CommonBeat.every(thread, POLL_INTERVAL, this::look);
     }
@@ -160,6 +163,15 @@ public final class AlertRuntime implements AutoCloseable {
     /** Returns the service for the web layer. */
     public Alerts notices() {
         return service;
+    }
+
+    private List<Fault> faults() {
+        List<Fault> faults = new ArrayList<>(dispatcher.failingDestinations());
+        String here = node.node().name().value();
+        agent.problem()
+                .map(why -> Fault.of("SNMP_AGENT_FAILED", Severity.WARNING, here, why.asSentence()))
+                .ifPresent(fault -> faults.add(fault.onNode(here)));
+        return faults;
     }
 
     private void look() {

@@ -212,7 +212,11 @@ final class AlertService implements Alerts {
                     NotificationText.of(
                             NotificationText.trial(to.name(), by, time),
                             textContext.apply(settings));
-            Phrase problem = deliveries.deliver(to, List.of(text), taken -> {}).problem();
+            Phrase problem =
+                    deliveries
+                            .deliver(
+                                    to, List.of(text), taken -> dispatcher.tested(to.name(), taken))
+                            .problem();
             long millis = TimeUnit.NANOSECONDS.toMillis(node.nanos().getAsLong() - begun);
             return new Trial(self(), problem == null, millis, problem);
         } finally {

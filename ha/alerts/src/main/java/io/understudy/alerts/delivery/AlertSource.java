@@ -9,8 +9,8 @@ import java.util.Map;
 /** The dispatcher's view of the cluster. No method blocks. */
 interface AlertSource {
 
-    /** Returns the current condition of each instance. */
-    List<Alert> instances();
+    /** Returns the alerts for the current alarms. */
+    List<Alert> alarms();
 
     /** Returns events with numbers above {@code after}, oldest first. */
     List<EventView> events(long after, int limit);

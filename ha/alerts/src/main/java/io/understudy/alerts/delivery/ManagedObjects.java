@@ -1,10 +1,13 @@
 package io.understudy.alerts.delivery;
 
+import io.understudy.alerts.config.AlertDestination.Urgency;
 import io.understudy.alerts.rule.DueNotifications;
 import io.understudy.core.state.Gravity;
+import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
 import io.understudy.core.view.MoveView;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -51,7 +54,29 @@ final class ManagedObjects {
         all.node(5, severity(worst));
         all.node(6, text(worst.map(h -> h.what().text()).orElse("")));
         view.groups().forEach(group -> group.instances().forEach(i -> all.add(view, group, i)));
+        view.alarms().forEach(all::add);
         return all.objects;
+    }
+
+    private void add(AlarmView alarm) {
+        List<Variable> row =
+                List.of(
+                        text(alarm.code()),
+                        new Integer32(Urgency.valueOf(alarm.severity()).ordinal() + 1),
+                        new Integer32(alarm.state().ordinal() + 1),
+                        text(alarm.instance()),
+                        text(alarm.node()),
+                        text(alarm.object()),
+                        text(alarm.since()),
+                        text(alarm.what().text()),
+                        text(alarm.why().text()),
+                        text(alarm.effect().text()),
+                        text(alarm.next().text()));
+        OID id = new OctetString(alarm.id()).toSubIndex(true);
+        for (int i = 0; i < row.size(); i++) {
+            // The first column is the index.
+            objects.put(new OID(MibOids.ALARM).append(i + 2).append(id), row.get(i));
+        }
     }
 
     private void node(int number, Variable value) {

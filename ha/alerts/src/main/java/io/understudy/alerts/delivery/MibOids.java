@@ -20,6 +20,9 @@ final class MibOids {
     /** The instance table entry; followed by the column and the instance name. */
     static final OID INSTANCE = new OID(ROOT).append(1).append(2).append(1).append(1);
 
+    /** The alarm table entry; followed by the column and the alarm ID. */
+    static final OID ALARM = new OID(ROOT).append(1).append(4).append(1).append(1);
+
     private MibOids() {}
 
     /** Returns the trap OID for a kind of notification. */

@@ -49,9 +49,9 @@ record PagerDutyEvents(String cluster, String node, String routingKey) {
         if (notice.kind() == Notification.Kind.EVENT) {
             return List.of("event/" + notice.number());
         }
-        return notice.matter().headline() == null
+        return notice.matter().headline() == null || text.instances().isEmpty()
                 ? List.of(notice.matter().about())
-                : text.instances().stream().map(name -> "instance/" + name).toList();
+                : text.instances().stream().map(notice.matter()::about).toList();
     }
 
     private String key(String subject, Urgency urgency) {

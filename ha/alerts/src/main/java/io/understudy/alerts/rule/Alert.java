@@ -2,18 +2,20 @@ package io.understudy.alerts.rule;
 
 import io.understudy.core.state.Gravity;
 import io.understudy.core.view.EventView;
+import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.Headline;
 
 /**
- * The current condition of an instance, from its headline, or a condition reported by an event.
+ * An alarm, the headline of an instance without one, or an event that is reported once.
  *
  * @param about the stable key of the subject, such as {@code instance/nms}
  * @param situation the stable code of the condition
- * @param gravity WARN and ALARM are sent, BUSY is transient and ignored, anything lower resolves
+ * @param gravity WARN and ALARM are sent, BUSY neither sends nor resolves, anything lower resolves
  *     the alert
  * @param once whether it is sent once and needs no resolution
  * @param headline null if the alert comes from an event
  * @param event null if the alert comes from a headline
+ * @param effect what an alarm means for clients, else null
  */
 public record Alert(
         String about,
@@ -21,11 +23,16 @@ public record Alert(
         Gravity gravity,
         boolean once,
         Headline headline,
-        EventView event) {
+        EventView event,
+        Sentence effect) {
 
-    /** Returns a resolved copy. */
-    Alert over() {
-        return new Alert(about, situation, Gravity.GOOD, once, headline, event);
+    Alert with(Gravity other) {
+        return new Alert(about, situation, other, once, headline, event, effect);
+    }
+
+    /** Returns the key that the same alarm has for another instance. */
+    public String about(String other) {
+        return about.substring(0, about.length() - instance().length()) + other;
     }
 
     /** Returns the cause, by which alerts are grouped into one notification. */
@@ -33,7 +40,7 @@ public record Alert(
         if (situation.equals(FailoverAlerts.CODE)) {
             return FailoverAlerts.cause(event);
         }
-        return headline == null ? about : headline.why().text();
+        return headline == null ? about : about("") + headline.why().text();
     }
 
     /** Returns the affected instance; empty if there is none. */

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -87,18 +86,8 @@ public record AlertState(
         }
         long taken = present.values().stream().mapToLong(DeliveryState::notice).min().orElse(made);
         List<Notification> left = notices.stream().filter(n -> n.number() > taken).toList();
-        Set<String> gone = EventAlerts.ofOthers(happened, present.keySet());
-        boolean same = present.equals(courses) && left.size() == notices.size() && gone.isEmpty();
-        return same
-                ? this
-                : new AlertState(
-                        read, without(happened, gone), without(open, gone), made, left, present);
-    }
-
-    private static <T> Map<String, T> without(Map<String, T> all, Set<String> gone) {
-        Map<String, T> rest = new HashMap<>(all);
-        rest.keySet().removeAll(gone);
-        return rest;
+        boolean same = present.equals(courses) && left.size() == notices.size();
+        return same ? this : new AlertState(read, happened, open, made, left, present);
     }
 
     /** Returns the state after a successful delivery. */

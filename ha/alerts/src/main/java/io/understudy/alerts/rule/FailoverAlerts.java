@@ -28,7 +28,7 @@ final class FailoverAlerts {
     }
 
     static Alert matter(EventView event) {
-        return new Alert("failover/" + event.number(), CODE, Gravity.WARN, true, null, event);
+        return new Alert("failover/" + event.number(), CODE, Gravity.WARN, true, null, event, null);
     }
 
     /** Instances with the same result here are reported in one alert. */

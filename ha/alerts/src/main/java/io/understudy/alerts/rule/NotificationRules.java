@@ -59,13 +59,14 @@ public final class NotificationRules {
     /**
      * Returns the state with the due notifications added.
      *
-     * @param instances the condition of every instance; alerts of other instances are dropped
+     * @param alarms from {@link AlarmAlerts}; an open alert that is not among them is resolved
      */
     public static AlertState look(
-            AlertState state, List<Alert> instances, AlertSettings settings, Instant now) {
+            AlertState state, List<Alert> alarms, AlertSettings settings, Instant now) {
         NotificationRules rules = new NotificationRules(state, settings, now);
-        List<Alert> all = new ArrayList<>(instances);
-        all.addAll(state.happened().values());
+        List<Alert> all = new ArrayList<>(alarms);
+        all.addAll(rules.cleared(alarms));
+        state.happened().values().stream().map(EventAlerts::current).forEach(all::add);
         all.forEach(rules::look);
         rules.forget(all);
         boolean same =
@@ -77,16 +78,32 @@ public final class NotificationRules {
                 : state.with(rules.happened, rules.open, List.copyOf(rules.due.values()));
     }
 
+    /** While an instance is down its other alarms are out of sight, which does not resolve them. */
+    private List<Alert> cleared(List<Alert> alarms) {
+        Set<String> listed = alarms.stream().map(Alert::about).collect(Collectors.toSet());
+        Set<String> down =
+                alarms.stream()
+                        .filter(alert -> alert.about().startsWith(AlarmAlerts.INSTANCE))
+                        .filter(alert -> Gravity.ALARM.name().equals(alert.headline().gravity()))
+                        .map(Alert::instance)
+                        .collect(Collectors.toSet());
+        return open.entrySet().stream()
+                .filter(o -> o.getValue().what() != null && !listed.contains(o.getKey()))
+                .map(o -> o.getValue().cleared(o.getKey()))
+                .map(alert -> down.contains(alert.instance()) ? alert.with(Gravity.BUSY) : alert)
+                .toList();
+    }
+
     private void look(Alert alert) {
         if (ServiceAlerts.isCovered(
-                alert, open.get(InstanceAlerts.INSTANCE + alert.instance()), now)) {
+                alert, open.get(AlarmAlerts.INSTANCE + alert.instance()), now)) {
             happened.remove(alert.about());
             return;
         }
         Optional<OpenAlert> before = Optional.ofNullable(open.get(alert.about()));
         switch (alert.gravity()) {
             case BUSY -> {
-                // Transient: wait for the outcome.
+                // Transient, acknowledged, silenced or hidden: wait for the outcome.
             }
             case GOOD, AWAY ->
                     before.ifPresentOrElse(
@@ -172,7 +189,8 @@ public final class NotificationRules {
     }
 
     private boolean isPast(String about, OpenAlert known) {
-        return about.startsWith(InstanceAlerts.INSTANCE)
+        return about.startsWith(AlarmAlerts.INSTANCE)
+                || about.startsWith(AlarmAlerts.ALARM)
                 || now.isAfter(known.last().plus(DueNotifications.KEPT));
     }
 }

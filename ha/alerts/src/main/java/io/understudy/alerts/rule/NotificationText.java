@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param urgency its severity
  * @param title severity and summary in one line
  * @param what the summary alone
- * @param lines start time, cause, next step and sender
+ * @param lines start time, cause, effect, next step and sender
  * @param next the next step; empty if there is none
  */
 public record NotificationText(
@@ -73,6 +73,12 @@ public record NotificationText(
                         notice.kind() == Kind.LASTS ? "notice.lasts" : "notice.since",
                         Map.of("time", time(notice, context))));
         Optional.of(why).filter(w -> !w.isEmpty()).ifPresent(lines::add);
+        if (notice.matter().effect() != null) {
+            lines.add(
+                    words.text(
+                            "alarms.effect",
+                            Map.of("effect", sentence(notice.matter().effect(), words))));
+        }
         if (!next.isEmpty()) {
             lines.add(words.text("notice.next", Map.of("next", next)));
         }

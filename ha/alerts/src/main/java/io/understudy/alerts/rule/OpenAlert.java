@@ -1,6 +1,8 @@
 package io.understudy.alerts.rule;
 
 import io.understudy.core.state.Gravity;
+import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.core.view.Headline;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +18,8 @@ import java.util.Map;
  * @param told when each situation was last sent
  * @param calm when the condition cleared; null while it lasts
  * @param unbrokenSince like {@code since}, but reset when a cleared condition recurs
+ * @param instance of the last notification; null if it had none
+ * @param what the summary of the last notification; null if that was an event
  */
 public record OpenAlert(
         String situation,
@@ -25,7 +29,9 @@ public record OpenAlert(
         Gravity newest,
         Map<String, Instant> told,
         Instant calm,
-        Instant unbrokenSince) {
+        Instant unbrokenSince,
+        String instance,
+        Sentence what) {
 
     /** Copies the map and derives the fields that an older member omitted. */
     public OpenAlert {
@@ -36,28 +42,68 @@ public record OpenAlert(
 
     static OpenAlert begin(Alert alert, Instant now) {
         Gravity none = Gravity.GOOD;
-        return new OpenAlert(alert.situation(), now, now, none, none, Map.of(), null, now);
+        return new OpenAlert(
+                alert.situation(), now, now, none, none, Map.of(), null, now, null, null);
     }
 
     OpenAlert seen(Alert alert, Instant now) {
         boolean same = alert.situation().equals(situation);
         Instant from = same ? since : now;
         Instant unbroken = same && calm == null ? unbrokenSince : now;
-        return new OpenAlert(alert.situation(), began, from, gravest, newest, told, null, unbroken);
+        return new OpenAlert(
+                alert.situation(),
+                began,
+                from,
+                gravest,
+                newest,
+                told,
+                null,
+                unbroken,
+                instance,
+                what);
     }
 
     OpenAlert calm(Instant now) {
         return calm == null
-                ? new OpenAlert(situation, began, since, gravest, newest, told, now, unbrokenSince)
+                ? new OpenAlert(
+                        situation,
+                        began,
+                        since,
+                        gravest,
+                        newest,
+                        told,
+                        now,
+                        unbrokenSince,
+                        instance,
+                        what)
                 : this;
     }
 
     OpenAlert told(Alert alert, Instant now) {
         Map<String, Instant> all = new HashMap<>(told);
         all.put(ServiceAlerts.subject(alert, told), now);
+        Headline sent = alert.headline();
         Gravity graver = alert.gravity().compareTo(gravest) > 0 ? alert.gravity() : gravest;
         return new OpenAlert(
-                situation, began, since, graver, alert.gravity(), all, calm, unbrokenSince);
+                situation,
+                began,
+                since,
+                graver,
+                alert.gravity(),
+                all,
+                calm,
+                unbrokenSince,
+                sent == null ? null : sent.instance(),
+                sent == null ? null : sent.what());
+    }
+
+    /** Returns the alert that resolves this one, whose alarm is no longer listed. */
+    Alert cleared(String about) {
+        Sentence none = new Sentence("", Map.of(), "");
+        Headline headline =
+                new Headline(
+                        situation, Gravity.GOOD.name(), instance, what, null, none, none, null);
+        return new Alert(about, situation, Gravity.GOOD, false, headline, null, null);
     }
 
     boolean wasTold() {

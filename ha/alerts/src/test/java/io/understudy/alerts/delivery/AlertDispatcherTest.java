@@ -88,7 +88,7 @@ class AlertDispatcherTest {
         }
 
         @Override
-        public List<Alert> instances() {
+        public List<Alert> alarms() {
             return alerts;
         }
 
@@ -281,7 +281,16 @@ class AlertDispatcherTest {
     void whoeverGoesOnKnowsWhichMattersWereTold() {
         Sentence said = new Sentence("x", Map.of("a", "b"), "x");
         Headline headline = new Headline("down", "ALARM", "nms", said, 5L, said, said, null);
-        alerts = List.of(new Alert("instance/nms", "down", Gravity.ALARM, false, headline, null));
+        alerts =
+                List.of(
+                        new Alert(
+                                "instance/nms",
+                                "down",
+                                Gravity.ALARM,
+                                false,
+                                headline,
+                                null,
+                                null));
         start(ALPHA, BETA);
         pass(Duration.ofSeconds(30));
         assertEquals(List.of("alpha down"), told);
@@ -336,8 +345,11 @@ class AlertDispatcherTest {
         pass(Duration.ofSeconds(30));
         assertEquals("NOTICES_FAIL", log.get(log.size() - 1).code());
         assertEquals(2, log.size());
+        assertEquals("noc", hosts.get(0).dispatcher.failingDestinations().get(0).object());
+
         refuses = false;
         pass(Duration.ofMinutes(2));
+        assertEquals(List.of(), hosts.get(0).dispatcher.failingDestinations());
         assertEquals(List.of("alpha FIRST", "alpha NOTICES_FAIL", "alpha NOTICES_ARRIVE"), told);
         assertTrue(
                 hosts.get(0).dispatcher.book().orElseThrow().courses().get("noc").problem()

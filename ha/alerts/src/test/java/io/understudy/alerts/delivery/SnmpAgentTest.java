@@ -33,6 +33,8 @@ class SnmpAgentTest {
              "groups": [{"states": [{"node": "alpha", "state": "NORMAL",
                                      "pairState": "PRIMARY_ACTIVE"}],
               "instances": %s}],
+             "alarms": [{"id": "1a2b3c4d", "code": "COPY_LATE", "severity": "WARNING", "state": "SILENCED",
+                         "what": {}, "why": {}, "effect": {}, "next": {"text": "Back it up."}}],
              "headline": {"gravity": "WARN", "what": {"text": "nobody stands by"}}}
             """;
     private static final String INSTANCE =
@@ -90,7 +92,10 @@ class SnmpAgentTest {
             String root = MibOids.ROOT.toString();
             String walked = run("snmpwalk", "-v2c -c reading -OQ", root);
             // The last line says that there are no more.
-            assertEquals(6 + 60 * 14 + 1, walked.lines().count(), walked);
+            assertEquals(6 + 60 * 14 + 11 + 1, walked.lines().count(), walked);
+            assertTrue(walked.contains("usAlarmState.'1a2b3c4d' = silenced"), walked);
+            assertTrue(walked.contains("usAlarmSeverity.'1a2b3c4d' = warning"), walked);
+            assertTrue(walked.contains("usAlarmNextStep.'1a2b3c4d' = Back it up."), walked);
             assertTrue(walked.contains("UNDERSTUDY-MIB::usInstanceRole.'nms7' = active"), walked);
             assertTrue(walked.contains("usInstanceHeadline.'nms59' = alpha serves nms59"), walked);
             assertFalse(walked.contains("iso."), "an object lacks in the MIB: " + walked);

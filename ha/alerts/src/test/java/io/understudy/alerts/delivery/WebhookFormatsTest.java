@@ -95,7 +95,7 @@ class WebhookFormatsTest {
         Sentence said = new Sentence("x", Map.of(), what);
         Headline headline =
                 new Headline("down", gravity.name(), "nms", said, null, said, said, null);
-        Alert alert = new Alert("instance/nms", "down", gravity, false, headline, null);
+        Alert alert = new Alert("instance/nms", "down", gravity, false, headline, null, null);
         return NotificationText.of(
                 new Notification(1, kind, alert, List.of(also), gravest, NOW, NOW),
                 new NotificationText.Context("campus", "alpha", Locale.ENGLISH, ZoneOffset.UTC));

@@ -1,5 +1,6 @@
 package io.understudy.alerts.rule;
 
+import static io.understudy.core.view.AlarmView.AlarmState.ACTIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,11 +9,15 @@ import io.understudy.alerts.config.AlertSettings;
 import io.understudy.alerts.config.AlertSettingsFile;
 import io.understudy.alerts.rule.Notification.Kind;
 import io.understudy.core.state.Gravity;
+import io.understudy.core.view.AlarmView;
+import io.understudy.core.view.AlarmView.AlarmState;
+import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.EventView;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.Headline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,7 +56,7 @@ class NotificationRulesTest {
         Sentence why = new Sentence("x", Map.of(), "why " + situation);
         Headline headline =
                 new Headline(situation, gravity.name(), name, what, null, why, why, null);
-        return new Alert("instance/" + name, situation, gravity, false, headline, null);
+        return new Alert("instance/" + name, situation, gravity, false, headline, null, null);
     }
 
     private static EventView event(long number, String severity, String code, String... details) {
@@ -146,47 +151,85 @@ class NotificationRulesTest {
     }
 
     @Test
-    void aFullDiskIsAMatterUntilThereIsRoom() {
-        state =
-                NotificationRules.read(
-                        state,
-                        List.of(
-                                event(8, "WARNING", "VOLUME_WARNING", "alpha"),
-                                event(9, "ALARM", "VOLUME_CRITICAL", "beta")));
-        assertEquals(9, state.read());
-        assertEquals(2, look(Duration.ofMinutes(2)).size());
-        state = NotificationRules.read(state, List.of(event(10, "INFO", "VOLUME_NORMAL", "alpha")));
-        assertEquals(List.of("OVER VOLUME_NORMAL[]"), look(Duration.ofMinutes(2)));
-        assertEquals(1, state.happened().size());
-    }
-
-    @Test
-    void whatANodeSawIsOverWhenItStartsAndDoesNotSeeItAgain() {
-        EventView failed = event(8, "ALARM", "VOLUME_FAILED", "alpha");
-        state =
-                NotificationRules.read(
-                        state, List.of(failed, event(9, "ALARM", "VOLUME_FAILED", "beta")));
-        assertEquals(2, look(Duration.ofSeconds(20)).size());
-        state = NotificationRules.read(state, List.of(event(10, "INFO", "NODE_STARTED", "alpha")));
-        assertEquals(List.of(), look(Duration.ofSeconds(10)));
-        state = NotificationRules.read(state, List.of(failed));
-        assertEquals(List.of(), look(Duration.ofMinutes(2)));
-        state = NotificationRules.read(state, List.of(event(12, "INFO", "NODE_STARTED", "alpha")));
-        assertEquals(List.of("OVER VOLUME_FAILED[]"), look(Duration.ofMinutes(2)));
-        assertEquals(1, state.happened().size());
-    }
-
-    @Test
-    void aDestinationThatWasRemovedIsNoMatterAnyMore() {
-        String time = START.toString();
-        Map<String, String> details = Map.of("destination", "fax");
-        EventView fails =
-                new EventView(8, time, "alpha", null, "WARNING", "NOTICES_FAIL", details, "x");
-        state = NotificationRules.read(state, List.of(fails));
-        assertEquals(List.of("BEGAN NOTICES_FAIL[]"), look(Duration.ofSeconds(20)));
-        state = state.kept(SETTINGS.destinations());
-        assertEquals(Map.of(), state.happened());
+    void alarmIsSentWithItsEffectEscalatedAndResolvedWhenNoLongerListed() {
+        assertEquals(
+                List.of("BEGAN VOLUME_WARNING[]"),
+                listed(alarm("VOLUME_WARNING", "WARNING", null, ACTIVE)));
+        assertTrue(english(newest()).lines().contains("Effect: VOLUME_WARNING"));
+        assertEquals(
+                List.of("CHANGED VOLUME_CRITICAL[]"),
+                listed(alarm("VOLUME_CRITICAL", "ALARM", null, ACTIVE)));
+        assertEquals(List.of("OVER VOLUME_CRITICAL[]"), listed());
+        assertEquals("Resolved: VOLUME_CRITICAL", english(newest()).title());
         assertEquals(Map.of(), state.open());
+    }
+
+    @Test
+    void alarmThatIsNotActiveSendsOnlyItsResolution() {
+        for (AlarmState quiet : EnumSet.complementOf(EnumSet.of(ACTIVE))) {
+            for (String code : List.of("degraded", "COPY_FAILED")) {
+                assertEquals(List.of(), listed(alarm(code, "ALARM", "nms", quiet)));
+                assertEquals(
+                        List.of("BEGAN " + code + "[]"),
+                        listed(alarm(code, "ALARM", "nms", ACTIVE)));
+                now = now.plus(Duration.ofDays(2));
+                assertEquals(List.of(), listed(alarm(code, "ALARM", "nms", quiet)));
+                assertEquals(List.of("OVER " + code + "[]"), listed());
+            }
+        }
+    }
+
+    @Test
+    void outageDoesNotResolveTheAlarmsThatItPutsOutOfSight() {
+        assertEquals(
+                List.of("BEGAN held[]", "BEGAN not-redundant[]"),
+                listed(
+                        alarm("held", "WARNING", "nms", ACTIVE),
+                        alarm("not-redundant", "WARNING", "nms", ACTIVE)));
+        assertEquals(
+                List.of("CHANGED held-down[]"), listed(alarm("held-down", "ALARM", "nms", ACTIVE)));
+        assertEquals(2, listed().size());
+    }
+
+    @Test
+    void eventForWhichAnAlarmStandsIsNoSecondAlert() {
+        state = NotificationRules.read(state, List.of(event(8, "WARNING", "NOTICES_FAIL")));
+        assertEquals(List.of(), listed());
+    }
+
+    private static AlarmView alarm(
+            String code, String severity, String instance, AlarmState state) {
+        Sentence text = new Sentence("x", Map.of(), code);
+        return new AlarmView(
+                code, code, severity, state, instance, null, null, "", text, text, text, text, null,
+                null, null);
+    }
+
+    /** Returns the notifications of a minute in which these alarms are listed. */
+    private List<String> listed(AlarmView... alarms) {
+        ClusterView view =
+                new ClusterView(
+                        "campus",
+                        "alpha",
+                        "1",
+                        "",
+                        "",
+                        true,
+                        null,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        List.of(alarms));
+        return look(Duration.ofMinutes(1), AlarmAlerts.of(view).toArray(Alert[]::new));
+    }
+
+    private static NotificationText english(Notification notice) {
+        return NotificationText.of(
+                notice,
+                new NotificationText.Context(
+                        "campus", "beta", Locale.ENGLISH, java.time.ZoneOffset.UTC));
     }
 
     @Test
@@ -251,7 +294,14 @@ class NotificationRulesTest {
         Headline headline =
                 new Headline("nobody-serves", "ALARM", "nms", what, null, next, next, null);
         Alert alert =
-                new Alert("instance/nms", "nobody-serves", Gravity.ALARM, false, headline, null);
+                new Alert(
+                        "instance/nms",
+                        "nobody-serves",
+                        Gravity.ALARM,
+                        false,
+                        headline,
+                        null,
+                        null);
         state = AlertState.from(0);
         look(Duration.ofSeconds(20), alert);
         NotificationText text =

@@ -59,7 +59,7 @@ class ServiceAlertsTest {
         Sentence text = new Sentence("x", Map.of("service", service), cause);
         Headline headline =
                 new Headline(situation, gravity.name(), "nms", text, null, text, text, null);
-        Alert alert = new Alert("instance/nms", situation, gravity, false, headline, null);
+        Alert alert = new Alert("instance/nms", situation, gravity, false, headline, null, null);
         long before = state.made();
         now = now.plusSeconds(2);
         state = NotificationRules.look(state, List.of(alert), SETTINGS, now);

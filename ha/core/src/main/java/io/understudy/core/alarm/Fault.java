@@ -45,6 +45,11 @@ public record Fault(
                 Phrase.of(key + ".next", values));
     }
 
+    /** Returns whether a check raises faults with this code. */
+    public static boolean isCode(String code) {
+        return Phrase.of("alarm." + code + ".what").known();
+    }
+
     /** Returns it as a fault of an instance. */
     public Fault inInstance(String name) {
         return new Fault(code, severity, name, node, object, what, why, effect, next);

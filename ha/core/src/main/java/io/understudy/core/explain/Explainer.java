@@ -1,5 +1,6 @@
 package io.understudy.core.explain;
 
+import io.understudy.core.alarm.AlarmKey;
 import io.understudy.core.state.Gravity;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView;
@@ -120,6 +121,7 @@ public final class Explainer {
         boolean down =
                 part.node().equals(instance.active())
                         && Gravity.ALARM.name().equals(headline.gravity())
+                        && AlarmKey.isSituation(headline.situation())
                         && !MAY_SERVE.contains(headline.situation());
         Sentence instead = Sentences.of(ACTIVE_BUT_DOWN, "node", part.node());
         return part.facts().stream()

@@ -304,7 +304,10 @@ public final class Headlines {
 
     /** Returns the headline of what is observed. */
     public static Headline of(Observed o) {
-        HeadlineRow row = ROWS.stream().filter(r -> r.holds(o)).findFirst().orElseThrow();
+        return of(ROWS.stream().filter(r -> r.holds(o)).findFirst().orElseThrow(), o);
+    }
+
+    static Headline of(HeadlineRow row, Observed o) {
         Map<String, Object> values = HeadlineValues.of(o);
         values.putAll(row.values(o));
         return new Headline(

@@ -63,6 +63,21 @@ public record Observed(
         };
     }
 
+    /** Returns the same as if the instance did not have a service. */
+    Observed without(String service) {
+        return new Observed(
+                view,
+                group,
+                instance.without(service),
+                advice,
+                words,
+                ages,
+                unserved,
+                changed,
+                stoppedBy,
+                traits);
+    }
+
     boolean maintained() {
         return instance.hold() != null;
     }

@@ -8,6 +8,18 @@ import java.util.List;
  */
 public enum Metric {
     NODE_UP("understudy_node_up", "0 or 1", "1: this application runs a node"),
+    ALARMS(
+            "understudy_alarms",
+            "alarms",
+            "open alarms of the cluster that are neither silenced nor hidden, for `WARNING` and `ALARM`",
+            "severity"),
+    ALARM(
+            "understudy_alarm_open",
+            "alarms",
+            "open alarms with that code and state; absent if there is none",
+            "code",
+            "severity",
+            "state"),
     REDUNDANT(
             "understudy_redundant",
             "0 or 1",

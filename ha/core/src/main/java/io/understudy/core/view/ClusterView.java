@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
  * The whole state as one node sees it: the body of {@code GET /api/v1/cluster}, the source of the
  * status page and of {@code understudy status}. Names of states and reasons are the enum names;
  * faces translate them. Nullable members are null where there is nothing to say. {@code headline}:
- * the gravest instance's; null where there is none. {@code casting}: null with a witness. {@code
- * protection}: null from a node of an older version.
+ * the most urgent alarm's, else the gravest instance's; null where there is neither. {@code
+ * casting}: null with a witness. {@code protection}: null from a node of an older version.
  */
 public record ClusterView(
         String cluster,
@@ -30,7 +30,31 @@ public record ClusterView(
         List<Group> groups,
         Headline headline,
         CastingView casting,
-        ProtectionView protection) {
+        ProtectionView protection,
+        List<AlarmView> alarms) {
+
+    /** A node of an earlier release lists no alarms. */
+    public ClusterView {
+        alarms = alarms == null ? List.of() : List.copyOf(alarms);
+    }
+
+    /** Returns the same view with these alarms and this headline. */
+    public ClusterView withAlarms(List<AlarmView> open, Headline first) {
+        return new ClusterView(
+                cluster,
+                node,
+                version,
+                time,
+                configuration,
+                redundant,
+                redundancyProblem,
+                members,
+                groups,
+                first,
+                casting,
+                protection,
+                open);
+    }
 
     /** Returns the same view with other instances, and the headline of the gravest of them. */
     public ClusterView with(BiFunction<Group, Instance, Instance> change) {
@@ -52,7 +76,8 @@ public record ClusterView(
                         .max(Comparator.comparing(h -> Gravity.valueOf(h.gravity())))
                         .orElse(null),
                 casting,
-                protection);
+                protection,
+                alarms);
     }
 
     /** Returns the same view with each member changed. */
@@ -69,7 +94,8 @@ public record ClusterView(
                 groups,
                 headline,
                 casting,
-                protection);
+                protection,
+                alarms);
     }
 
     /** Returns the same view with the wanted instances, and the groups that have any of them. */
@@ -89,7 +115,8 @@ public record ClusterView(
                         .toList(),
                 headline,
                 casting,
-                protection);
+                protection,
+                alarms);
     }
 
     /**
@@ -263,6 +290,19 @@ public record ClusterView(
 
         /** Returns the same instance with its headline, and with what a loss would do. */
         public Instance with(Headline first, List<ExplanationView.Sentence> losses) {
+            return copy(first, losses, services);
+        }
+
+        /** Returns the same instance without one of its services. */
+        public Instance without(String service) {
+            return copy(
+                    headline,
+                    preview,
+                    services.stream().filter(s -> !s.name().equals(service)).toList());
+        }
+
+        private Instance copy(
+                Headline first, List<ExplanationView.Sentence> losses, List<Service> kept) {
             return new Instance(
                     name,
                     home,
@@ -286,7 +326,7 @@ public record ClusterView(
                     addressStates,
                     ports,
                     actions,
-                    services,
+                    kept,
                     databases,
                     takeover,
                     lastMove,

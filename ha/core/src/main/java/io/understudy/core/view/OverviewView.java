@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * {@code GET /api/v1/cluster/overview}.
  *
  * @param cluster the state with those instances only that need somebody most, at most {@value
- *     #MOST}; an only instance is always there
+ *     #MOST}; an only instance is always there. It has at most as many alarms
  * @param others all other instances, together those that stand alike
  */
 public record OverviewView(ClusterView cluster, List<Alike> others) {
@@ -64,7 +64,10 @@ public record OverviewView(ClusterView cluster, List<Alike> others) {
                                         .put(i.name(), i.headline().sinceMillis()));
         List<Alike> together = new ArrayList<>();
         others.forEach((alike, names) -> together.add(alike.with(names)));
-        return new OverviewView(whole.only(i -> first.contains(i.name())), together);
+        List<AlarmView> urgent = whole.alarms().stream().limit(MOST).toList();
+        return new OverviewView(
+                whole.only(i -> first.contains(i.name())).withAlarms(urgent, whole.headline()),
+                together);
     }
 
     private static Gravity gravity(ClusterView.Instance instance) {

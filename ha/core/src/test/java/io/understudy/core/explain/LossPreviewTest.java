@@ -131,7 +131,8 @@ class LossPreviewTest {
                 List.of(group()),
                 null,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     private Outcome after(String lost) {

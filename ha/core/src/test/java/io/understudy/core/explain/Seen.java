@@ -403,6 +403,16 @@ final class Seen {
     }
 
     ExplanationView explain(Map<String, Long> ages, NodePart... parts) {
+        Observed o = observed(ages, parts);
+        return Explainer.explain(
+                o.view(),
+                o.group(),
+                o.instance().with(Headlines.of(o), List.of()),
+                List.of(parts),
+                ages.get("UNPROTECTED"));
+    }
+
+    Observed observed(Map<String, Long> ages, NodePart... parts) {
         ClusterView.Instance instance =
                 new ClusterView.Instance(
                         "nms",
@@ -492,27 +502,20 @@ final class Seen {
                                 alpha.equals("SELF") ? "alpha" : "beta",
                                 casting,
                                 splits,
-                                removed.contains("beta")));
+                                removed.contains("beta")),
+                        List.of());
         List<NodeWord> words = Stream.of(parts).map(this::word).toList();
-        Headline headline =
-                Headlines.of(
-                        new Observed(
-                                view,
-                                group,
-                                instance,
-                                advice,
-                                words,
-                                ages,
-                                unserved,
-                                changed,
-                                stoppedBy,
-                                new InstanceTraits(onBoth, asynchronous)));
-        return Explainer.explain(
+        return new Observed(
                 view,
                 group,
-                instance.with(headline, List.of()),
-                List.of(parts),
-                ages.get("UNPROTECTED"));
+                instance,
+                advice,
+                words,
+                ages,
+                unserved,
+                changed,
+                stoppedBy,
+                new InstanceTraits(onBoth, asynchronous));
     }
 
     /** A node that is driven by hand never gets a replica: that counts only where it is said. */

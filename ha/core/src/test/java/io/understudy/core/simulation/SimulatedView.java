@@ -133,7 +133,8 @@ final class SimulatedView {
                         List.of(group),
                         null,
                         null,
-                        null);
+                        null,
+                        List.of());
         InstanceTraits traits = new InstanceTraits(Set.of(), false);
         return new Observed(
                 view, group, instance, "normal", words, Map.of(), null, Map.of(), Map.of(), traits);

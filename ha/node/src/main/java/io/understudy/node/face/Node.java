@@ -10,6 +10,7 @@ import java.util.function.Supplier;
  * waits for another node longer than a second, except those that say how long.
  *
  * @param status how things are now
+ * @param alarms acknowledging and silencing
  * @param infos this node in the fields of the health-monitor pairs
  * @param measured makes the values of this moment
  * @param reasons why things are as they are
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
  */
 public record Node(
         Status status,
+        Alarms alarms,
         Infos infos,
         Supplier<List<Sample>> measured,
         Reasons reasons,

@@ -21,6 +21,8 @@ import io.understudy.core.state.PairStates;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.CastingView;
 import io.understudy.core.view.ClusterView;
+import io.understudy.core.view.Headline;
+import io.understudy.node.alarm.AlarmRegistry;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.Readiness;
 import io.understudy.node.face.Status;
@@ -55,6 +57,7 @@ public record ClusterViews(
         Maintenance maintenance,
         Moves moves,
         HeadlineFacts remembered,
+        AlarmRegistry alarms,
         LongSupplier nanos,
         Clock wall)
         implements Status {
@@ -103,13 +106,20 @@ public record ClusterViews(
                         groups.stream().map(g -> group(g, sightings)).toList(),
                         null,
                         vote,
-                        Protections.of(node.name().value(), vote, splits.get(), peerRemoved));
-        return view.with(
-                (group, instance) ->
-                        instance.with(
-                                remembered.headline(
-                                        view, group, instance, sightings.get(instance.name())),
-                                LossPreview.shownIn(view, group, instance)));
+                        Protections.of(node.name().value(), vote, splits.get(), peerRemoved),
+                        List.of());
+        List<Headline> situations = new ArrayList<>();
+        ClusterView explained =
+                view.with(
+                        (group, instance) -> {
+                            List<Headline> own =
+                                    remembered.situations(
+                                            view, group, instance, sightings.get(instance.name()));
+                            situations.addAll(own);
+                            return instance.with(
+                                    own.get(0), LossPreview.shownIn(view, group, instance));
+                        });
+        return alarms.addTo(explained, situations);
     }
 
     private Sighting sight(InstanceConfiguration i, VoterState voters, CastingView vote) {

@@ -1,14 +1,16 @@
 package io.understudy.node.status;
 
-import io.understudy.core.explain.Headlines;
 import io.understudy.core.explain.Observed;
+import io.understudy.core.explain.Situations;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.state.Gravity;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
 import io.understudy.node.configuration.RecentChanges;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,7 +58,8 @@ public final class HeadlineFacts {
         return events.ages(instance, wall.instant());
     }
 
-    Headline headline(
+    /** Returns the situations of an instance, that of its headline first. */
+    List<Headline> situations(
             ClusterView view,
             ClusterView.Group group,
             ClusterView.Instance instance,
@@ -68,25 +71,28 @@ public final class HeadlineFacts {
         if (well != null) {
             ages.put(Observed.LAST_WELL, TimeUnit.NANOSECONDS.toMillis(now - well));
         }
-        Headline headline =
-                Headlines.of(
-                        new Observed(
-                                view,
-                                group,
-                                instance,
-                                sighting.advice(),
-                                sighting.words(),
-                                ages,
-                                outages.unserved(name, now)
-                                        .map(TimeUnit.NANOSECONDS::toMillis)
-                                        .orElse(null),
-                                changes.before(name),
-                                events.stoppedBy(instance.name()),
-                                sighting.traits()));
+        List<Headline> all =
+                new ArrayList<>(
+                        Situations.of(
+                                new Observed(
+                                        view,
+                                        group,
+                                        instance,
+                                        sighting.advice(),
+                                        sighting.words(),
+                                        ages,
+                                        outages.unserved(name, now)
+                                                .map(TimeUnit.NANOSECONDS::toMillis)
+                                                .orElse(null),
+                                        changes.before(name),
+                                        events.stoppedBy(instance.name()),
+                                        sighting.traits())));
+        Headline headline = all.get(0);
         if (Gravity.valueOf(headline.gravity()).compareTo(Gravity.BUSY) < 0) {
             lastWell.put(name, now);
         }
-        return seenFor(name, headline.situation(), now).map(headline::since).orElse(headline);
+        seenFor(name, headline.situation(), now).ifPresent(age -> all.set(0, headline.since(age)));
+        return all;
     }
 
     /** The event that tells when it began is on its way for a moment. */

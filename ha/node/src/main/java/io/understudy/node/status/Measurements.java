@@ -1,6 +1,7 @@
 package io.understudy.node.status;
 
 import io.understudy.cluster.heartbeat.Heartbeat;
+import io.understudy.core.alarm.AlarmMetrics;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -118,6 +119,7 @@ public final class Measurements {
         ClusterView view = views.view();
         List<Sample> samples = new ArrayList<>();
         samples.add(Sample.of(Metric.NODE_UP, true));
+        samples.addAll(AlarmMetrics.of(view.alarms()));
         samples.add(Sample.of(Metric.REDUNDANT, view.redundant()));
         if (view.casting() != null) {
             samples.add(Sample.of(Metric.ALONE, view.casting().alone()));

@@ -94,7 +94,8 @@ class NodeInfosTest {
                         List.of(),
                         null,
                         null,
-                        null);
+                        null,
+                        List.of());
         return new NodeInfos(node, data, () -> view, List::of, Clock.systemUTC());
     }
 }

@@ -20,7 +20,7 @@ public final class CommandList {
                     new Section("setup", "demo setup invite join apply config import"),
                     new Section(
                             "monitoring",
-                            "status explain events moves log audit ha-info server-info"),
+                            "status alarms check explain events moves log audit ha-info server-info"),
                     new Section("failover", "switchover failover failback recover hold release"),
                     new Section("members", "node witness arbiter pair unpair readmit"),
                     new Section("data", "db files split backup restore preflight cluster-backup"),

@@ -1,8 +1,13 @@
 package io.understudy.cli.show;
 
+import io.understudy.cli.Console;
+import io.understudy.cli.text.Columns;
 import io.understudy.cli.text.Durations;
+import io.understudy.core.alarm.AlarmList;
+import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -10,15 +15,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The headline that all faces share, as {@code status} and {@code explain} begin with it. */
 public final class HeadlineLines {
 
     private static final int WIDTH = 80;
+    private static final int MAX_FURTHER_ALARMS = 4;
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     /** Situations whose headline says already which member is missing, and what that means. */
@@ -60,29 +66,77 @@ public final class HeadlineLines {
         return all.lines;
     }
 
-    /** Returns the lines about the gravest instance, then one for each other that wants a look. */
+    /** Returns the cluster's headline, then the other alarms. */
     static List<String> of(ClusterView view, AnswerWords words, Style style) {
         HeadlineLines all = new HeadlineLines(view.time(), words, style);
-        List<Headline> instances =
-                view.groups().stream()
-                        .flatMap(g -> g.instances().stream())
-                        .map(ClusterView.Instance::headline)
-                        .filter(Objects::nonNull)
-                        .toList();
-        if (instances.size() > 1 && instances.stream().allMatch(HeadlineLines::isGood)) {
-            all.wrapped(0, words.text("status.all-well", instances.size()), style::good);
+        int instances = view.groups().stream().mapToInt(g -> g.instances().size()).sum();
+        List<AlarmView> shown = view.alarms().stream().filter(a -> a.hiddenBy() == null).toList();
+        if (!shown.isEmpty()) {
+            all.whole(view.headline());
+            all.state(shown.get(0));
+            shown.stream().skip(1).limit(MAX_FURTHER_ALARMS).forEach(all::alarm);
+            if (shown.size() > MAX_FURTHER_ALARMS + 1) {
+                all.wrapped(
+                        0,
+                        words.text("alarms.more", shown.size() - MAX_FURTHER_ALARMS - 1),
+                        style::warning);
+            }
+        } else if (view.headline() != null && instances > 1 && isGood(view.headline())) {
+            all.wrapped(0, words.text("status.all-well", instances), style::good);
         } else if (view.headline() != null) {
             all.whole(view.headline());
-            instances.stream()
-                    .filter(
-                            h ->
-                                    !h.equals(view.headline())
-                                            && Stream.of("WARN", "ALARM")
-                                                    .anyMatch(g -> g.equals(h.gravity())))
-                    .limit(ShownInstances.MOST)
-                    .forEach(h -> all.wrapped(0, words.sentence(h.what()), all.paint(h)));
         }
         return all.lines;
+    }
+
+    /** Returns each alarm with its ID and its effect on clients. */
+    public static List<String> ofAlarms(
+            List<AlarmView> alarms, boolean withHidden, String time, Console console) {
+        AnswerWords words = new AnswerWords(console.messages());
+        HeadlineLines all = new HeadlineLines(time, words, Style.of(console));
+        List<AlarmView> shown =
+                alarms.stream().filter(a -> withHidden || a.hiddenBy() == null).toList();
+        for (AlarmView alarm : shown) {
+            if (!all.lines.isEmpty()) {
+                all.lines.add("");
+            }
+            all.lines.add(
+                    String.join(
+                            "  ", alarm.id(), words.of("notice", alarm.severity()), alarm.code()));
+            all.alarm(alarm);
+            all.wrapped(
+                    2,
+                    words.shared("alarms.effect", Map.of("effect", words.sentence(alarm.effect()))),
+                    UnaryOperator.identity());
+        }
+        if (alarms.isEmpty()) {
+            all.lines.add(words.of("alarms", "none"));
+        } else if (shown.size() < alarms.size()) {
+            all.lines.add(words.text("alarms.hidden", alarms.size() - shown.size()));
+        }
+        return all.lines;
+    }
+
+    private void alarm(AlarmView alarm) {
+        whole(
+                alarm.headline(
+                        Duration.between(OffsetDateTime.parse(alarm.since()), now).toMillis()));
+        state(alarm);
+    }
+
+    private void state(AlarmView alarm) {
+        if (alarm.hiddenBy() != null) {
+            String key = alarm.hiddenBy().equals(AlarmList.NODE_OFFLINE) ? "offline" : "HIDDEN";
+            Map<String, String> values =
+                    Map.of("code", alarm.hiddenBy(), "node", String.valueOf(alarm.node()));
+            wrapped(2, words.shared("alarms." + key, values), style::faint);
+        } else if (alarm.note() != null) {
+            AlarmView.OperatorNote note = alarm.note();
+            String time = LocalTimes.show(Objects.requireNonNullElse(note.until(), note.time()));
+            String text =
+                    words.shared("alarms." + alarm.state(), Map.of("by", note.by(), "time", time));
+            wrapped(2, Columns.printable(text + " " + note.comment()), style::faint);
+        }
     }
 
     /**

@@ -88,13 +88,8 @@ class HeadlineLinesTest {
     }
 
     @Test
-    void ofSeveralInstancesEachThatWantsALookHasALine() throws IOException {
-        String down = DOWN.formatted("ALARM", "null", "one is DOWN.", "null");
-        String weak = DOWN.formatted("WARN", "null", "two has no standby.", "null");
+    void severalHealthyInstancesTakeOneLine() throws IOException {
         String well = DOWN.formatted("GOOD", "null", "three runs.", "null");
-        List<String> lines = lines(down, weak, well);
-        assertEquals("one is DOWN.", lines.get(0));
-        assertEquals("two has no standby.", lines.get(lines.size() - 1));
         assertEquals(List.of("All 2 instances are healthy."), lines(well, well));
     }
 }

@@ -1,0 +1,60 @@
+package io.understudy.core.alarm;
+
+import io.understudy.core.state.Gravity;
+import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.core.view.Headline;
+import io.understudy.text.Phrase;
+import java.util.Map;
+
+/** A situation or a fault in one form, before its history and its cause are known. */
+record Condition(AlarmKey key, Severity severity, Headline texts, Sentence effect) {
+
+    static Condition of(Fault fault) {
+        return new Condition(
+                new AlarmKey(fault.code(), fault.instance(), fault.node(), fault.object()),
+                fault.severity(),
+                new Headline(
+                        fault.code(),
+                        fault.severity().gravity().name(),
+                        fault.instance(),
+                        sentence(fault.what()),
+                        null,
+                        sentence(fault.why()),
+                        sentence(fault.next()),
+                        null),
+                sentence(fault.effect()));
+    }
+
+    static Condition of(Headline situation) {
+        String service = situation.what().values().get("service");
+        Severity severity =
+                Gravity.ALARM.name().equals(situation.gravity())
+                        ? Severity.ALARM
+                        : Severity.WARNING;
+        String effect = "alarms.effect." + effect(situation.situation(), severity);
+        return new Condition(
+                new AlarmKey(situation.situation(), situation.instance(), null, service),
+                severity,
+                situation,
+                sentence(Phrase.of(effect, situation.instance(), service)));
+    }
+
+    private static String effect(String situation, Severity severity) {
+        return switch (situation) {
+            case "two-serve", "split-settled" -> "split";
+            case "report-stale", "check-failing", Headline.CUT_OFF, Headline.WAITS_FOR_PEER ->
+                    "unknown";
+            case "service-down", "service-stopped", "service-starting" -> "service-down";
+            case "service-failed", "service-impaired", "service-not-ready" -> "service-impaired";
+            case "service-unsteady" -> "intermittent";
+            case "writes-blocked" -> "writes";
+            case "held" -> "maintenance";
+            case "change-waiting", "version-skew", "java-updated" -> "none";
+            default -> severity == Severity.ALARM ? "down" : "redundancy";
+        };
+    }
+
+    private static Sentence sentence(Phrase text) {
+        return new Sentence("alarms.text", Map.of("text", text), text.toString());
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands {@code alarms} and {@code check}. */
+package io.understudy.cli.alarm;

@@ -1,0 +1,2 @@
+/** The alarm list in the REST API. */
+package io.understudy.web.alarm;
