@@ -53,11 +53,11 @@ export function headline({ state, lastSuccess, lastFailure }) {
 }
 
 /**
- * Returns the overview's warning, or nothing if the backup is recent and nothing else is wrong.
+ * Returns the overview's reminder for a cluster without a recent backup or a schedule. Failures are alarms.
  * @param {Status | null | undefined} status
  */
 export function backupWarning(status) {
-  const warning = status && (status.state === "OK" ? status.problems[0] : headline(status));
+  const warning = status && !status.scheduled && ["NONE", "OLD"].includes(status.state) && headline(status);
   return warning && h("section", { id: "backup-warning", class: "note warn", "data-key": "backup" }, sign("warn"),
     h("p", {}, h("strong", {}, warning), " ", h("a", { href: "cluster-backup.html" }, t("clusterbackup.open"))));
 }

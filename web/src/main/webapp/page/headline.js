@@ -55,11 +55,6 @@ export function linkTo(instance, text = t("overview.open", { instance })) {
   return h("a", { href: `instance.html?name=${encodeURIComponent(instance)}` }, text);
 }
 
-export function note(found, ...more) {
-  return h("section", { class: `note ${found.severity}` }, sign(found.severity),
-    h("p", {}, h("strong", {}, said(found.what)), " ", withCommands(said(found.next)), more));
-}
-
 export function operation({ operation: running }) {
   if (!running) {
     return null;

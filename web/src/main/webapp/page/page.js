@@ -16,8 +16,8 @@ import { newModel, watchEvents, watchNode } from "./watch.js";
 
 const $ = (id) => document.getElementById(id);
 
-// `every` has a line for each instance, for the care of its copies; `view` those in full that need somebody.
-const fresh = () => newModel({ others: [], every: [], evidence: {} });
+// `view` has the instances that need attention, and `others` a summary of the rest.
+const fresh = () => newModel({ others: [], evidence: {} });
 const model = fresh();
 const dashboard = h("div");
 
@@ -37,10 +37,6 @@ async function read() {
   setOverview({ cluster, others });
   model.view = cluster;
   model.others = others;
-  model.every = [
-    ...cluster.groups.flatMap((group) => group.instances),
-    ...others.flatMap((alike) => Object.keys(alike.sinceMillis).map((name) => ({ ...alike, name }))),
-  ];
 }
 
 async function watchEvidence() {
@@ -62,11 +58,8 @@ async function begin() {
   watchEvidence();
   watchBackup((status) => { model.backup = status; });
   watchEvents({ model, most: 1, draw: () => {} });
-  const copied = {
-    get copies() { return model.copies; },
-    get view() { return { groups: [{ instances: model.every }] }; },
-  };
-  watchCopies({ model: copied, ask, draw });
+  // The confirmation of a failover shows the age of the backups.
+  watchCopies({ model, ask, draw });
 }
 
 begin();

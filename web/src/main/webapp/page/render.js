@@ -3,22 +3,20 @@
 import { backupWarning } from "../backup/status.js";
 import { withCommands } from "./command.js";
 import { members } from "./contacts.js";
-import { copyFinding } from "./copies.js";
 import { h } from "./dom.js";
 import { evidenceLines } from "./evidence.js";
-import { banner, linkTo, note, operation, stale } from "./headline.js";
+import { banner, linkTo, operation, stale } from "./headline.js";
 import { loading } from "./loading.js";
 import { drawing } from "./pair.js";
 import { sign } from "./parts.js";
 import { protectionCard } from "./protection.js";
-import { assess, clusterAlarm, gravestFirst, isOutOfSight } from "./situation.js";
+import { assess, clusterAlarm, isOutOfSight } from "./situation.js";
 import { duration, number, t } from "./text.js";
 
 // So many lines are shown without being unfolded.
 const FEW = 12;
 // A healthy instance must not say "no action is needed" under an alarm of the cluster.
 const NO_ADVICE = { key: "", text: "" };
-const MOST_NOTES = 12;
 const COUNTED = ["alarm", "warn", "busy", "away", "good"];
 
 export function page(model) {
@@ -39,17 +37,12 @@ export function page(model) {
     all.length === 0 ? nothingYet() : all.length > 1 && counts(all),
     all.length > 1 && found.length === 0 && !alarm && allWell(all.length),
     found.map((one) => matter(view, alarm && one.severity === "good" ? { ...one, next: NO_ADVICE } : one, model.evidence[one.instance.name])),
-    copyFindings(model).slice(0, MOST_NOTES).map((one) => note(one, " ", linkTo(one.instance.name))),
     backupWarning(model.backup),
     h("div", { id: "dashboard-slot", "data-key": "dashboard", "data-slot": true }),
     folded("needs", lines.filter((one) => one.severity !== "good")),
     folded("well", lines.filter((one) => one.severity === "good")),
     protectionCard(view),
     members(view));
-}
-
-function copyFindings({ every, copies }) {
-  return gravestFirst(every.map((instance) => copyFinding(instance, copies[instance.name])).filter(Boolean));
 }
 
 function nothingYet() {

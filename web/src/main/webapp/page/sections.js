@@ -2,12 +2,12 @@
 
 import { whyUnable } from "./act.js";
 import { command, withCommands } from "./command.js";
-import { copiesPanel, copyFinding } from "./copies.js";
+import { copiesPanel } from "./copies.js";
 import { outage, wait } from "./cost.js";
 import { h } from "./dom.js";
 import { eventList } from "./event.js";
 import { evidenceLines } from "./evidence.js";
-import { banner, linkTo, note, operation, stale } from "./headline.js";
+import { banner, linkTo, operation, stale } from "./headline.js";
 import { lastCopy, lastCopyLoss } from "./lastcopy.js";
 import { loading } from "./loading.js";
 import { may } from "./me.js";
@@ -34,7 +34,6 @@ export function page(model) {
   }
   const [instance] = group.instances;
   const [found] = assess(view);
-  const late = copyFinding(instance, copies[name]);
   return h("main", { id: "all", class: model.staleSeconds ? "old" : null },
     stale(model),
     crumb(name),
@@ -42,7 +41,6 @@ export function page(model) {
       linkTo(elsewhere.instance)),
     operation(model),
     banner(found, view.node, evidenceLines(evidence)),
-    late && note(late),
     instance.hold && held(instance.hold),
     h("section", { class: "card", "data-key": "pair" }, drawing(view, instance, group.states), advice(group, instance)),
     move && steps(move),

@@ -43,7 +43,7 @@ function entry(view, { gravity, what, why, next, sinceMillis, remedy }, instance
   return { severity: gravity.toLowerCase(), what, why, next, since, sinceMillis, remedy, instance };
 }
 
-export function gravestFirst(found) {
+function gravestFirst(found) {
   return found.sort((a, b) => ORDER.indexOf(b.severity) - ORDER.indexOf(a.severity));
 }
 

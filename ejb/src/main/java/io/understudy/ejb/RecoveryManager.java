@@ -97,6 +97,7 @@ public class RecoveryManager implements RunningNode {
         String name = System.getProperty(GRID_NAME, node.node().clusterName());
         grid = new DataGrid(node, settings, name, node::checkPeer);
         grid.start(jobs, gridStatus);
+        node.checks().register("data-grid", Duration.ofSeconds(10), grid::faults);
     }
 
     /** Ends the process from a thread of its own: the container's shutdown waits for this bean. */

@@ -5,9 +5,12 @@ import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.config.TcpIpConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -19,6 +22,7 @@ import java.util.Properties;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs this node's Hazelcast member, from the app server's library. It restarts the member when
@@ -43,6 +47,7 @@ public final class DataGrid implements AutoCloseable {
     private final HazelcastJobs jobs;
     private final GridMembership membership;
     private volatile GridTimers timers;
+    private volatile Phrase failure;
 
     // Used by the grid's thread only.
     private HazelcastInstance hazelcast;
@@ -83,6 +88,21 @@ public final class DataGrid implements AutoCloseable {
         status.connect(member -> membership.view(member, timers));
     }
 
+    /** Returns a fault while Hazelcast cannot run. */
+    public List<Fault> faults() {
+        return Stream.ofNullable(failure)
+                .map(
+                        why ->
+                                Fault.of(
+                                                "GRID_FAILS",
+                                                Severity.WARNING,
+                                                node.name(),
+                                                node.configuration().clusterPort(),
+                                                why.asClause())
+                                        .onNode(node.name().value()))
+                .toList();
+    }
+
     private void supervise() {
         if (secondsUntilRetry > 0) {
             secondsUntilRetry--;
@@ -98,6 +118,7 @@ public final class DataGrid implements AutoCloseable {
             updateDiscovery();
             membership.refresh(hazelcast.getCluster());
             jobs.renew();
+            failure = null;
         } catch (IOException e) {
             // A busy port or a missing file is cheap to check again.
             reportFailure(e);
@@ -162,6 +183,7 @@ public final class DataGrid implements AutoCloseable {
     }
 
     private void reportFailure(Throwable cause) {
+        failure = Phrase.cause(cause);
         if (!failureReported && !thread.isShutdown()) {
             failureReported = true;
             LOG.log(

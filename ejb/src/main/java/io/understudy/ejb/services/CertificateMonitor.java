@@ -1,5 +1,7 @@
 package io.understudy.ejb.services;
 
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.ejb.services.GroupLayout.Deployment;
 import io.understudy.ejb.services.ServiceRepository.Snapshot;
 import io.understudy.node.access.NodeAccess;
@@ -7,7 +9,9 @@ import io.understudy.node.face.RefusedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -63,5 +67,35 @@ final class CertificateMonitor {
                     "SERVICE_CERTIFICATE_EXPIRES",
                     Map.of("service", type.id(), "until", end.get().toString()));
         }
+    }
+
+    /** Returns the certificates in use that expire soon or have expired. For any thread. */
+    List<Fault> faults() throws RefusedException {
+        GroupLayout layout = new GroupLayout(node.node(), node.groups());
+        List<Fault> faults = new ArrayList<>();
+        for (ServiceType type : ServiceType.values()) {
+            Optional<Deployment> enabled = layout.find(type).filter(Deployment::managed);
+            if (enabled.isPresent()) {
+                String instance = enabled.get().instance().name().value();
+                fault(type, repository.read().of(type), node.wall().instant())
+                        .ifPresent(fault -> faults.add(fault.inInstance(instance)));
+            }
+        }
+        return faults;
+    }
+
+    static Optional<Fault> fault(ServiceType type, StoredService service, Instant now) {
+        return ServiceCertificates.expiry(type, service)
+                .filter(now.plus(WARN_BEFORE)::isAfter)
+                .map(
+                        end ->
+                                Fault.of(
+                                                "SERVICE_CERTIFICATE_EXPIRES",
+                                                now.isAfter(end)
+                                                        ? Severity.ALARM
+                                                        : Severity.WARNING,
+                                                type.id(),
+                                                end)
+                                        .about(type.id()));
     }
 }

@@ -34,6 +34,7 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ServiceRuntime.class.getName());
     private static final Duration RECONCILE_EVERY = Duration.ofSeconds(1);
     private static final Duration MAINTAIN_EVERY = Duration.ofMinutes(1);
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(15);
 
     private final NodeAccess node;
     private final Groups groups;
@@ -41,6 +42,7 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
     private final ServicePeers peers;
     private final DataKeys keys;
     private final CertificateMonitor certificates;
+    private final NodeLicenceCheck licences;
     private final ReentrantLock changing = new ReentrantLock();
     private final ScheduledExecutorService thread = Threads.scheduler("understudy-services");
     private String lastError = "";
@@ -66,6 +68,7 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
         this.peers = new ServicePeers(node, cipher(node, "services/calls", random), repository);
         this.keys = new DataKeys(registry, random);
         this.certificates = new CertificateMonitor(node, repository);
+        this.licences = new NodeLicenceCheck(node, registry);
     }
 
     private static ClusterCipher cipher(NodeAccess node, String purpose, SecureRandom random) {
@@ -79,6 +82,8 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
         thread.execute(reconcile);
         CommonBeat.every(thread, RECONCILE_EVERY, reconcile);
         CommonBeat.every(thread, MAINTAIN_EVERY, () -> logFailure(this::maintain));
+        node.checks().register("service-certificates", CHECK_EVERY, certificates::faults);
+        node.checks().register("node-licences", MAINTAIN_EVERY, licences::faults);
     }
 
     private void maintain() throws RefusedException {

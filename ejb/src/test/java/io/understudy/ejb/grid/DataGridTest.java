@@ -66,6 +66,7 @@ class DataGridTest {
             beta.start();
             until(() -> !beta.events.isEmpty() && alpha.sees("alpha").state().equals("JOINED"));
             assertEquals(1, beta.events.size());
+            assertEquals("GRID_FAILS", beta.grid.faults().get(0).code());
             assertTrue(beta.events.get(0).startsWith("GRID_FAILS {name=beta, port=23401"));
             assertEquals("STOPPED", beta.sees("beta").state());
             assertEquals("UNKNOWN", beta.sees("alpha").state());
@@ -76,6 +77,7 @@ class DataGridTest {
 
     private void partitionedMembersBothGetALockAndThenMerge() {
         until(() -> beta.sees("beta").state().equals("JOINED"));
+        until(() -> beta.grid.faults().isEmpty());
         assertTrue(alphaCanLock("backup", "demo/app"));
 
         alpha.peerOnline = true;

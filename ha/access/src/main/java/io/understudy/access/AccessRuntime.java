@@ -4,12 +4,14 @@ import io.understudy.access.account.AccountRegistryRepository;
 import io.understudy.access.account.AccountServices;
 import io.understudy.access.account.BootstrapRegistry;
 import io.understudy.access.account.PasswordHasher;
+import io.understudy.access.account.TokenFaults;
 import io.understudy.access.api.AccessServices;
 import io.understudy.access.audit.AuditTrail;
 import io.understudy.host.thread.CommonBeat;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.WorkLock;
 import io.understudy.os.threads.Threads;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,6 +25,8 @@ public final class AccessRuntime implements AutoCloseable {
 
     /** One thread per periodic task, because each can block on a disk, a quorum or a directory. */
     private static final int THREADS = 3;
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final ScheduledExecutorService scheduler =
             Threads.scheduler(THREADS, Threads.named("understudy-access"));
@@ -69,6 +73,12 @@ public final class AccessRuntime implements AutoCloseable {
                 registry::replicateBootstrap);
         CommonBeat.every(scheduler, AccountServices.TASK_INTERVAL, identity::runTasks);
         CommonBeat.every(scheduler, AuditTrail.FLUSH_INTERVAL, audit::flush);
+        node.checks()
+                .register(
+                        "api-tokens",
+                        CHECK_INTERVAL,
+                        () -> TokenFaults.find(registry, node.wall().instant()));
+        node.checks().register("audit-log", CHECK_INTERVAL, () -> audit.faults(node.node().name()));
     }
 
     private static BiConsumer<String, Map<String, String>> eventWriter(

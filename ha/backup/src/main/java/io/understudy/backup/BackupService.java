@@ -3,6 +3,7 @@ package io.understudy.backup;
 import io.understudy.backup.cluster.ClusterBackupService;
 import io.understudy.backup.cold.ColdBackupService;
 import io.understudy.node.access.NodeAccess;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class BackupService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(BackupService.class.getName());
     private static final long CLUSTER_SECONDS = 20;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final ColdBackupService cold;
     private final ClusterBackupService cluster;
@@ -42,6 +44,8 @@ public final class BackupService implements AutoCloseable {
                     guarded(() -> threads.execute(() -> startCold(timer)));
                 });
         startCold(timer);
+        node.checks().register("database-backups", CHECK_INTERVAL, cold::faults);
+        node.checks().register("cluster-backups", CHECK_INTERVAL, cluster::faults);
     }
 
     /** A node without cold databases does not wake for them. */

@@ -8,9 +8,11 @@ import io.understudy.host.process.Spawner;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
+import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.HostHealth;
 import io.understudy.node.instance.Instances;
+import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.service.AdoptionChecks;
 import io.understudy.node.service.HostChecks;
 import io.understudy.node.service.JdbcProber;
@@ -18,6 +20,7 @@ import io.understudy.node.service.ServiceChecks;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
 import io.understudy.node.status.AddressWatch;
+import io.understudy.node.status.HostFaults;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.directory.FileReplication;
@@ -34,6 +37,7 @@ record HostSubsystem(
     private static final System.Logger LOG = System.getLogger(HostSubsystem.class.getName());
 
     private static final Duration GUARD_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     static HostSubsystem create(
             NodeContext context,
@@ -59,6 +63,8 @@ record HostSubsystem(
                         context.nanos(),
                         events);
         resources.add(volumes);
+        context.checks()
+                .register("volumes", CHECK_INTERVAL, () -> volumes.faults(node.name().value()));
         JdbcProber jdbc = resources.add(new JdbcProber());
         AddressWatch addresses =
                 new AddressWatch(
@@ -96,6 +102,36 @@ record HostSubsystem(
                                 context.nanos()),
                         HostHealth.start(spawner, healthThread));
         return new HostSubsystem(guard, addresses, served, instances);
+    }
+
+    /** Starts watching the addresses, and registers the checks of network, guard and instances. */
+    void start(NodeContext context, ClusterSubsystem cluster, Recoveries recoveries) {
+        addresses.start(recoveries);
+        HostFaults faults = new HostFaults(context.node().name().value());
+        AlarmChecks checks = context.checks();
+        checks.register(
+                "links", CHECK_INTERVAL, () -> faults.links(cluster.peering().heartbeat().facts()));
+        checks.register(
+                "guard",
+                CHECK_INTERVAL,
+                () -> {
+                    guard.look();
+                    return faults.guard(guard.heard());
+                });
+        checks.register(
+                "addresses-and-databases",
+                CHECK_INTERVAL,
+                () ->
+                        recoveries.loops().values().stream()
+                                .flatMap(
+                                        loop ->
+                                                faults
+                                                        .instance(
+                                                                loop.parts(),
+                                                                addresses,
+                                                                guard.heard())
+                                                        .stream())
+                                .toList());
     }
 
     /** Has each new configuration checked against the hosts that will run it. */

@@ -63,7 +63,7 @@ public final class NodeRuntime implements AutoCloseable {
                     StatusSubsystem.create(context, executors, cluster, history, host, recovery);
             SplitSubsystem splits =
                     SplitSubsystem.create(context, executors, cluster, history, host, recoveries);
-            host.addresses().start(recoveries);
+            host.start(context, cluster, recoveries);
             recovery.maintenance().start(executors.timer());
             history.load(executors.workers());
 

@@ -214,6 +214,7 @@ class PointInTimeIT extends AdoptedPair {
                                         "(?s).*app.prices differs.*/srv/site/settings.ini differs.*"),
                 differs.output());
         pair.awaitOutput(BETA, "understudy events | tail", "STANDBY_DIFFERS|not in sync");
+        pair.awaitOutput(BETA, "understudy alarms --json", "STANDBY_DIFFERS");
         pair.awaitOutput(BETA, GuidePair.curl(BETA, "cluster"), "\"promotable\" ?: ?false");
         assertEquals(1, hosts.at(BETA).type("understudy switchover site --wait 20s").status());
         hosts.type(BETA, "understudy db resync site --wait 120s");

@@ -7,6 +7,8 @@ import io.understudy.cluster.log.PendingAudit;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
@@ -120,6 +122,21 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
                     kind,
                     new Refusals(wall.instant(), 1),
                     (before, one) -> new Refusals(before.first(), before.times() + 1));
+        }
+    }
+
+    /** Returns a fault from a failed write until a trial write succeeds. May block on the disk. */
+    public List<Fault> faults(NodeName node) {
+        try {
+            if (failing) {
+                files.check();
+                failing = false;
+            }
+            return List.of();
+        } catch (IOException e) {
+            return List.of(
+                    Fault.of("AUDIT_FAILED", Severity.ALARM, node, data, Phrase.cause(e).asClause())
+                            .onNode(node.value()));
         }
     }
 

@@ -3,6 +3,8 @@ package io.understudy.access.https;
 import io.understudy.access.api.Certificates;
 import io.understudy.access.https.SharedAuthority.Kept;
 import io.understudy.cluster.tls.ShownChain;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.https.CertificateNames;
 import io.understudy.core.https.ConsoleNames;
 import io.understudy.core.https.Validity;
@@ -12,6 +14,7 @@ import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.WorkLock;
 import io.understudy.os.threads.Threads;
 import io.understudy.pki.PrivateKeys;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -20,6 +23,7 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +43,7 @@ public final class HttpsSupervisor implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(HttpsSupervisor.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration ALARM_INTERVAL = Duration.ofSeconds(5);
     private static final Duration NAME_LIMIT = Duration.ofSeconds(2);
     private static final Duration PROPOSAL_LIMIT = Duration.ofSeconds(5);
     private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
@@ -70,6 +75,7 @@ public final class HttpsSupervisor implements AutoCloseable {
     private int alone;
     private volatile String refused = "";
     private int warned;
+    private volatile Instant expiring;
 
     /**
      * @param listener of this node's app server, closed
@@ -97,6 +103,35 @@ public final class HttpsSupervisor implements AutoCloseable {
         node.consoleAuthority().listen(document -> checkNow());
         checkNow();
         CommonBeat.every(thread, CHECK_INTERVAL, this::check);
+        node.checks().register("https", ALARM_INTERVAL, this::faults);
+    }
+
+    private List<Fault> faults() {
+        String name = node.node().name().value();
+        String error = lastError;
+        String refusal = refused;
+        Instant end = expiring;
+        List<Fault> faults = new ArrayList<>();
+        if (!error.isEmpty()) {
+            faults.add(
+                    Fault.of(
+                            "HTTPS_FAILED",
+                            Severity.WARNING,
+                            name,
+                            node.node().httpsPort(),
+                            Phrase.plain(error).asClause()));
+        }
+        if (!refusal.isEmpty()) {
+            faults.add(
+                    Fault.of(
+                            "HTTPS_OWN_REFUSED",
+                            Severity.WARNING,
+                            name,
+                            Phrase.plain(refusal).asClause()));
+        } else if (end != null) {
+            faults.add(Fault.of("HTTPS_OWN_ENDS", Severity.WARNING, name, end));
+        }
+        return faults.stream().map(fault -> fault.onNode(name)).toList();
     }
 
     /** Returns the certificate of the cluster's authority; empty: there is none yet. */
@@ -159,6 +194,7 @@ public final class HttpsSupervisor implements AutoCloseable {
                 files.authority(kept.get().authority());
                 X509Certificate own = own(now);
                 show(own == null ? certificate(kept.get(), now) : own);
+                lastError = "";
             }
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             failed(e);
@@ -280,6 +316,7 @@ public final class HttpsSupervisor implements AutoCloseable {
         }
         refused = "";
         if (own.isEmpty()) {
+            expiring = null;
             return null;
         }
         X509Certificate certificate = own.get().chain().get(0);
@@ -289,6 +326,7 @@ public final class HttpsSupervisor implements AutoCloseable {
         }
         long days = Duration.between(now, own.get().end()).toDays();
         int due = WARN_DAYS.stream().filter(warn -> days < warn).findFirst().orElse(0);
+        expiring = due > 0 ? own.get().end() : null;
         if (due != warned) {
             warned = due;
             if (due > 0) {
@@ -332,7 +370,6 @@ public final class HttpsSupervisor implements AutoCloseable {
             }
         }
         shown = Optional.of(certificate);
-        lastError = "";
         LOG.log(System.Logger.Level.INFO, "HTTPS answers on port {0}", Integer.toString(port));
     }
 

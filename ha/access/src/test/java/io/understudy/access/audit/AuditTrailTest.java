@@ -173,5 +173,9 @@ class AuditTrailTest {
         assertEquals(List.of("AUDIT_FAILED"), told);
         RefusedException refusal = assertThrows(RefusedException.class, alpha::requireWritable);
         assertEquals(ErrorCode.NO_AUDIT, refusal.code());
+
+        assertEquals("AUDIT_FAILED", alpha.faults(NodeName.of("alpha")).get(0).code());
+        Files.delete(directory.resolve("alpha"));
+        assertEquals(List.of(), alpha.faults(NodeName.of("alpha")));
     }
 }

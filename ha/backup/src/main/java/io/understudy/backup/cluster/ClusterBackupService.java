@@ -9,6 +9,7 @@ import io.understudy.backup.archive.Store;
 import io.understudy.backup.repository.RestorePoint;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupActivity;
@@ -130,6 +131,16 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns the current faults of backups, drills, saved logs and content checks. */
+    public List<Fault> faults() throws IOException {
+        PlanFaults planned =
+                new PlanFaults(
+                        plans.plan(), node.wall().instant(), jobs.running(Locale.ROOT).isPresent());
+        return Stream.of(planned.find(), logs.faults(), checks.faults())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns what runs the steps of the jobs. */

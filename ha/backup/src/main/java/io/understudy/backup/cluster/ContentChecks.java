@@ -4,6 +4,8 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Store;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.trouble.Trouble;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
@@ -122,6 +124,26 @@ final class ContentChecks {
         }
         results.keySet().retainAll(new Stores(node).all());
         return results;
+    }
+
+    List<Fault> faults() throws BackupException {
+        List<Fault> faults = new ArrayList<>();
+        for (Map.Entry<Store, StandbyContents.Checked> one : results().entrySet()) {
+            Store store = one.getKey();
+            if (one.getValue().differs()) {
+                faults.add(
+                        Fault.of(
+                                        "STANDBY_DIFFERS",
+                                        Severity.ALARM,
+                                        store,
+                                        standby(store),
+                                        one.getValue().result().detail(),
+                                        store.instance())
+                                .inInstance(store.instance())
+                                .about(store.name()));
+            }
+        }
+        return faults;
     }
 
     /** Returns whether the range that differed no longer does, as after a rebuild. */

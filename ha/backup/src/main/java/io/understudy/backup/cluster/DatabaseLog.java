@@ -9,6 +9,8 @@ import io.understudy.backup.repository.LogChain;
 import io.understudy.backup.repository.LogPiece;
 import io.understudy.backup.set.BlockOutputStream;
 import io.understudy.cluster.peer.PeerJson;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
@@ -27,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -121,6 +124,25 @@ final class DatabaseLog {
 
     State state() {
         return state;
+    }
+
+    /**
+     * Returns a fault while uploads keep failing. The marker carries it over a restart or failover.
+     */
+    Optional<Fault> fault() {
+        Phrase why = Objects.requireNonNullElse(problem, Phrase.of("backup.last-upload-failed"));
+        return Optional.ofNullable(marker)
+                .filter(Marker::reported)
+                .map(
+                        end ->
+                                Fault.of(
+                                                "CLUSTER_BACKUP_LOG_FAILED",
+                                                Severity.WARNING,
+                                                store,
+                                                why,
+                                                RunSummary.seconds(end.time()))
+                                        .inInstance(store.instance())
+                                        .about(store.name()));
     }
 
     /** Keeps the log that is not saved. A standby moves on to what the primary has offered. */

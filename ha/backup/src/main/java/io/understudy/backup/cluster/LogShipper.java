@@ -7,6 +7,7 @@ import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.LogPiece;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.node.access.NodeAccess;
@@ -99,6 +100,10 @@ final class LogShipper implements AutoCloseable {
     Map<String, DatabaseLog.State> states() {
         return served().stream()
                 .collect(Collectors.toMap(Store::toString, store -> log(store).state()));
+    }
+
+    List<Fault> faults() {
+        return served().stream().flatMap(store -> log(store).fault().stream()).toList();
     }
 
     /** Has each database keep the log that is not saved yet. Blocks for the databases only. */

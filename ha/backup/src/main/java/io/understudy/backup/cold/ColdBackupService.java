@@ -5,6 +5,7 @@ import io.understudy.backup.api.CopyRequest;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.CopiesView;
@@ -86,6 +87,13 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
             compare(present);
         }
         beats++;
+    }
+
+    /**
+     * Returns the current faults; throws if the backups cannot start or their state is unreadable.
+     */
+    public List<Fault> faults() throws IOException, RefusedException {
+        return isNeeded() ? new ColdFaults(node, present()).find() : List.of();
     }
 
     /** The node that serves compares the two every day. */

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ final class ColdSchedule {
 
     private static final System.Logger LOG = System.getLogger(ColdSchedule.class.getName());
     private static final Duration AGES_EVERY = Duration.ofMinutes(1);
+    private static final Duration AGES_WHILE_LATE = Duration.ofSeconds(10);
 
     /**
      * Since when this node serves, with which schedule, and from when the newest set was that it
@@ -53,7 +55,7 @@ final class ColdSchedule {
     private final Map<InstanceName, Long> tenures = new ConcurrentHashMap<>();
     private final Map<InstanceName, Duty> duties = new ConcurrentHashMap<>();
     private final Map<InstanceName, ZonedDateTime> missed = new ConcurrentHashMap<>();
-    private final Set<String> late = ConcurrentHashMap.newKeySet();
+    private final Map<String, Duration> late = new ConcurrentHashMap<>();
     private Instant agesSeen = Instant.MIN;
     private volatile Instant configured = Instant.MAX;
 
@@ -78,8 +80,10 @@ final class ColdSchedule {
     /** To be called every second. */
     void look() {
         Instant now = node.wall().instant();
-        boolean ages = agesSeen.isBefore(now.minus(AGES_EVERY)) || agesSeen.isAfter(now);
+        Duration interval = late.isEmpty() ? AGES_EVERY : AGES_WHILE_LATE;
+        boolean ages = agesSeen.isBefore(now.minus(interval)) || agesSeen.isAfter(now);
         agesSeen = ages ? now : agesSeen;
+        Set<String> scheduled = new HashSet<>();
         for (InstanceConfiguration instance : places.instances()) {
             if (!node.serves(instance.name())) {
                 duties.remove(instance.name());
@@ -91,12 +95,14 @@ final class ColdSchedule {
             CopyPlan plan = instance.copies().orElseThrow();
             Duty duty = duty(instance, plan, now);
             if (plan.mode() != CopyPlan.Mode.OFF) {
+                Cold.all(instance).forEach(cold -> scheduled.add(key(cold)));
                 schedule(instance, plan, duty, now);
                 if (ages) {
                     ages(instance, plan, duty, now);
                 }
             }
         }
+        late.keySet().retainAll(scheduled);
     }
 
     /**
@@ -200,23 +206,48 @@ final class ColdSchedule {
     }
 
     private void ages(InstanceConfiguration instance, CopyPlan plan, Duty duty, Instant now) {
-        for (CopiesView.Database database : views.databases(instance, now, views.there(instance))) {
+        Optional<CopyViews.Answer> there = views.there(instance);
+        for (CopiesView.Database database : views.databases(instance, now, there)) {
+            Cold cold = new Cold(instance, plan, plan.database(database.name()).orElseThrow());
+            if (there.isEmpty()
+                    && database.backup()
+                    && cold.standbyOf(node.node().name()).isPresent()) {
+                // Only the standby knows the age, and its absence is an alarm of its own.
+                continue;
+            }
             boolean waited = duty.since().plus(plan.lateAfter()).isBefore(now);
             boolean alarm =
                     CopyAge.Level.LATE.name().equals(database.level())
                             || (CopyAge.Level.NONE.name().equals(database.level()) && waited);
-            String key = instance.name() + "/" + database.name();
-            if (!alarm) {
-                late.remove(key);
-            } else if (late.add(key)) {
-                Duration age =
-                        database.ageSeconds() == null
-                                ? Duration.between(duty.since(), now)
-                                : Duration.ofSeconds(database.ageSeconds());
-                ColdDatabase old = plan.database(database.name()).orElseThrow();
-                tellAge(new Cold(instance, plan, old), "COPY_LATE", age);
+            Duration age =
+                    database.ageSeconds() == null
+                            ? Duration.between(duty.since(), now)
+                            : Duration.ofSeconds(database.ageSeconds());
+            if (!alarm || standbyBackedUpRecently(cold, now)) {
+                late.remove(key(cold));
+            } else if (late.put(key(cold), age) == null) {
+                tellAge(cold, "COPY_LATE", age);
             }
         }
+    }
+
+    /** After a move, the standby's last restore may be old although its data is not. */
+    private boolean standbyBackedUpRecently(Cold cold, Instant now) {
+        Instant limit = now.minus(cold.plan().lateAfter());
+        return views.sets(cold).stream()
+                .anyMatch(
+                        set ->
+                                !set.from().equals(set.node())
+                                        && Instant.parse(set.taken()).isAfter(limit));
+    }
+
+    private static String key(Cold cold) {
+        return cold.instance() + "/" + cold.name();
+    }
+
+    /** Returns how long a database that this node serves has had no good backup, if too long. */
+    Optional<Duration> overdue(Cold cold) {
+        return Optional.ofNullable(late.get(key(cold)));
     }
 
     private void tellAge(Cold cold, String code, Duration age) {

@@ -80,7 +80,7 @@ final class CopyViews {
         return all;
     }
 
-    private List<CopySetView> sets(Cold cold) {
+    List<CopySetView> sets(Cold cold) {
         List<CopySetView> all = new ArrayList<>();
         try {
             String live = record.of(cold.instance(), cold.name()).set();
@@ -128,7 +128,7 @@ final class CopyViews {
         return copies;
     }
 
-    private CopiesView.Copy here(Cold cold) throws IOException {
+    CopiesView.Copy here(Cold cold) throws IOException {
         List<CopySetView> sets = sets(cold);
         Optional<CopySetView> newest =
                 sets.stream().filter(s -> s.drill() == null || s.drill().passed()).findFirst();

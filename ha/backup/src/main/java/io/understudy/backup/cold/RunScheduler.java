@@ -264,6 +264,7 @@ public final class RunScheduler {
                     part.step() == RunPart.Step.DRILLING
                             ? "COPY_DRILL_FAILED"
                             : e instanceof BackupRefusedException ? "COPY_REFUSED" : "COPY_FAILED";
+            part.failureCode(code);
             part.failed(failure);
             Map<String, ?> details = Map.of("set", part.set().orElse("-"), "why", failure.cause());
             // A backup that is retried and fails as before is reported once.

@@ -45,13 +45,15 @@ public final class Run {
      *
      * @param warnings what a cluster backup leaves out; null in files of earlier releases
      * @param stores what a cluster backup includes; null if unknown
+     * @param failureCodes by database; null in files of earlier releases
      */
     record Kept(
             CopyRunView run,
             String set,
             boolean replaceOwn,
             List<Phrase> warnings,
-            List<String> stores) {}
+            List<String> stores,
+            Map<String, String> failureCodes) {}
 
     private final String id;
     private final CopyRequest request;
@@ -109,10 +111,16 @@ public final class Run {
         run.parts().forEach(p -> parts.put(p.database(), RunPart.of(p, node, nanos)));
         warnings = Objects.requireNonNullElse(kept.warnings(), List.of());
         stores = kept.stores();
+        if (kept.failureCodes() != null) {
+            parts.forEach((name, part) -> part.failureCode(kept.failureCodes().get(name)));
+        }
     }
 
     Kept kept() {
-        return new Kept(view(), request.set().orElse(null), request.replaceOwn(), warnings, stores);
+        Map<String, String> codes = new LinkedHashMap<>();
+        parts.forEach((name, part) -> part.failureCode().ifPresent(code -> codes.put(name, code)));
+        return new Kept(
+                view(), request.set().orElse(null), request.replaceOwn(), warnings, stores, codes);
     }
 
     public String id() {

@@ -50,6 +50,7 @@ public final class RunPart {
     private LongSupplier meter = () -> 0;
     private Long ofBytes;
     private Failure failure;
+    private String failureCode;
     private long stepBegan;
     private long markAt;
     private long markBytes;
@@ -260,6 +261,15 @@ public final class RunPart {
 
     public void failed(Failure why) {
         end(State.FAILED, why);
+    }
+
+    /** Returns the code of the event that reported its failure. */
+    public synchronized Optional<String> failureCode() {
+        return Optional.ofNullable(failureCode);
+    }
+
+    public synchronized void failureCode(String code) {
+        failureCode = code;
     }
 
     public void stopped(Phrase why, Phrase mend) {

@@ -14,6 +14,8 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.access.StandbyContents;
+import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
@@ -67,6 +69,7 @@ public final class BackupTestNode implements AutoCloseable {
         volatile Duration clockBack = Duration.ZERO;
 
         volatile Optional<ChangeLog> log = Optional.empty();
+        volatile Optional<StandbyContents> contents = Optional.empty();
     }
 
     /** Creates the backups of a node from its node file and secret file. */
@@ -135,7 +138,8 @@ public final class BackupTestNode implements AutoCloseable {
             case "active" -> shared.active;
             case "epoch" -> 3L;
             case "serves" -> isActive();
-            case "contents" -> Optional.empty();
+            case "contents" -> shared.contents;
+            case "checks" -> (AlarmChecks) (name, interval, check) -> {};
             case "baseBackups" -> Optional.of(new Keeper(shared.log)).filter(any -> isActive());
             case "wall" -> Clock.fixed(shared.now.minus(shared.clockBack), ZoneOffset.UTC);
             case "nanos" -> (LongSupplier) () -> shared.now.toEpochMilli() * 1_000_000;

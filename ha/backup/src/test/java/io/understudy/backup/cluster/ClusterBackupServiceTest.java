@@ -10,21 +10,26 @@ import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.run.JobKey;
 import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.backup.testing.TestShare;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.cluster.peer.Secret;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.node.access.StandbyContents;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.storage.compare.ContentComparison;
 import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -112,6 +117,15 @@ class ClusterBackupServiceTest {
 
     private void awaitState(BackupTestNode node, BackupState state) {
         await().atMost(LIMIT).until(() -> node.backups.status(Locale.ROOT).state() == state);
+    }
+
+    private static void awaitFaults(BackupTestNode node, String... codes) {
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertEquals(
+                                        List.of(codes),
+                                        node.backups.faults().stream().map(Fault::code).toList()));
     }
 
     private static BackupScheduleChange change(
@@ -219,6 +233,60 @@ class ClusterBackupServiceTest {
         try (Stream<Path> left = Files.list(alpha.data.resolve("cluster-backups"))) {
             assertEquals(List.of(), left.toList());
         }
+        awaitFaults(beta, "CLUSTER_BACKUP_FAILED");
+        shared.active = Optional.of(LoopbackNode.BETA);
+        backUp(alpha);
+        awaitFaults(beta);
+    }
+
+    @Test
+    void onlyAScheduledBackupBecomesOverdue() throws Exception {
+        backUp(alpha);
+        shared.now = shared.now.plus(Duration.ofDays(30));
+        awaitFaults(alpha);
+        schedule("cluster-backups", 7);
+        awaitFaults(alpha);
+        shared.now = shared.now.plus(Duration.ofDays(3));
+        awaitFaults(beta, "CLUSTER_BACKUP_LATE");
+        backUp(alpha);
+        awaitFaults(beta);
+    }
+
+    @Test
+    void aFailedDrillIsAFaultUntilOnePasses() throws Exception {
+        alpha.paused = true;
+        alpha.backups
+                .jobs()
+                .abort(new JobKey(alpha.backups.drill(PASSPHRASE, "ann").id(), "DRILL"));
+        awaitFaults(beta, "CLUSTER_DRILL_FAILED");
+        shared.now = shared.now.plusSeconds(1);
+        JobKey again = new JobKey(alpha.backups.drill(PASSPHRASE, "ann").id(), "DRILL");
+        alpha.backups
+                .jobs()
+                .execute(again, ClusterTask.class, task -> task.part().set("site.backup"));
+        alpha.backups.jobs().complete(again);
+        awaitFaults(beta);
+    }
+
+    @Test
+    void aStandbyThatDiffersIsAFaultUntilItIsEqual() throws Exception {
+        StandbyContents contents =
+                new StandbyContents(directory.resolve("contents.json"), store -> Optional.empty());
+        shared.contents = Optional.of(contents);
+        contents.record("nms", checked(ContentComparison.Verdict.DIFFERENT));
+        awaitFaults(beta, "STANDBY_DIFFERS");
+        assertEquals(
+                "The data of nms/nms differs on the standby alpha.",
+                beta.backups.faults().get(0).what().toString());
+        contents.record("nms", checked(ContentComparison.Verdict.EQUAL));
+        awaitFaults(beta);
+    }
+
+    private StandbyContents.Checked checked(ContentComparison.Verdict verdict) {
+        return new StandbyContents.Checked(
+                shared.now,
+                new ContentComparison.Result(verdict, null, Phrase.plain("nms.hosts")),
+                null);
     }
 
     @Test
@@ -476,6 +544,7 @@ class ClusterBackupServiceTest {
         Path away = Files.move(share, directory.resolve("away"));
         passMinutesUntil(() -> beta.events.contains("WARNING CLUSTER_BACKUP_LOG_FAILED"));
         String held = log.held;
+        awaitFaults(beta, "CLUSTER_BACKUP_LOG_FAILED");
         assertTrue(
                 beta.backups.status(Locale.ROOT).problems().toString().contains(share.toString()));
         Files.move(away, share);
@@ -484,6 +553,7 @@ class ClusterBackupServiceTest {
                         beta.events.contains("INFO CLUSTER_BACKUP_LOG_SAVED")
                                 && !log.held.equals(held));
         assertEquals(1, windows());
+        awaitFaults(beta);
 
         log.lost = true;
         passMinutesUntil(() -> windows() == 2);

@@ -92,7 +92,7 @@ class ColdScheduleTest {
         return group(CopyPlan.Mode.OFF, "off", keep, database);
     }
 
-    private static GroupConfiguration group(
+    static GroupConfiguration group(
             CopyPlan.Mode mode, String schedule, int keep, ColdDatabase database) {
         CopyPlan plan =
                 new CopyPlan(

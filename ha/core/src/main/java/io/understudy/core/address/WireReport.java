@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param rivals other hosts that claim an address of ours, the last claim of each address
  * @param ports why the ports are not guarded; empty text: they are, as far as any are to be
  * @param gate why the kernel ends addresses by whole seconds only; empty text: it has the gate
+ * @param renewals why the guard cannot send lease renewals; empty if it can
  */
-public record WireReport(List<Rival> rivals, String ports, String gate) {
+public record WireReport(List<Rival> rivals, String ports, String gate, String renewals) {
 
     /** Ends a report. */
     public static final String END = "end";
@@ -21,13 +22,15 @@ public record WireReport(List<Rival> rivals, String ports, String gate) {
     private static final String RIVAL = "rival";
     private static final String PORTS = "ports";
     private static final String GATE = "gate";
+    private static final String RENEWALS = "renewals";
 
     /** Nothing was heard. */
-    public static final WireReport NOTHING = new WireReport(List.of(), "", "");
+    public static final WireReport NOTHING = new WireReport(List.of(), "", "", "");
 
     /** Copies the list; makes one line of each text. */
     public WireReport {
         rivals = List.copyOf(rivals);
+        renewals = renewals.replaceAll("\\s+", " ").trim();
         ports = ports.replaceAll("\\s+", " ").trim();
         gate = gate.replaceAll("\\s+", " ").trim();
     }
@@ -58,6 +61,9 @@ public record WireReport(List<Rival> rivals, String ports, String gate) {
         if (!gate.isEmpty()) {
             lines.add(GATE + " " + gate);
         }
+        if (!renewals.isEmpty()) {
+            lines.add(RENEWALS + " " + renewals);
+        }
         lines.add(END);
         return lines;
     }
@@ -67,6 +73,7 @@ public record WireReport(List<Rival> rivals, String ports, String gate) {
         List<Rival> rivals = new ArrayList<>();
         String ports = "";
         String gate = "";
+        String renewals = "";
         for (String line : lines) {
             String[] words = line.split(" ");
             if (words[0].equals(RIVAL) && words.length == 7) {
@@ -75,9 +82,11 @@ public record WireReport(List<Rival> rivals, String ports, String gate) {
                 ports = line.substring(PORTS.length());
             } else if (words[0].equals(GATE)) {
                 gate = line.substring(GATE.length());
+            } else if (words[0].equals(RENEWALS)) {
+                renewals = line.substring(RENEWALS.length());
             }
         }
-        return new WireReport(rivals, ports, gate);
+        return new WireReport(rivals, ports, gate, renewals);
     }
 
     private static Optional<Rival> rival(String[] words) {

@@ -344,8 +344,8 @@ public final class Guard implements AutoCloseable {
         noted(() -> enclosures.remove(Enclosure.of(name)));
     }
 
-    WireReport heardOnTheWire() {
-        return new WireReport(addresses.rivals(), ports.problem(), gate.problem());
+    WireReport heardOnTheWire(String renewalProblem) {
+        return new WireReport(addresses.rivals(), ports.problem(), gate.problem(), renewalProblem);
     }
 
     /** Returns what keeps the instances' addresses; to be changed by {@link #noted} only. */

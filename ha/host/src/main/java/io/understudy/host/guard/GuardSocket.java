@@ -86,6 +86,7 @@ public final class GuardSocket implements AutoCloseable {
     private final ServerSocketChannel server;
     private final Thread thread;
     private volatile Renewer renewer = (voters, due) -> {};
+    private volatile String renewalProblem = "";
     private Map<NodeName, String> voters = Map.of();
 
     /** Sends the guard's renewals. */
@@ -122,6 +123,11 @@ public final class GuardSocket implements AutoCloseable {
     /** Names what sends the renewals; without one, leases end while the app server stands still. */
     public void renewBy(Renewer sender) {
         renewer = sender;
+    }
+
+    /** Records why renewals cannot be sent, for the app server to raise an alarm. */
+    public void cannotRenew(String why) {
+        renewalProblem = why;
     }
 
     private void serve() {
@@ -239,7 +245,7 @@ public final class GuardSocket implements AutoCloseable {
             case "noports/1" ->
                     guard.noted(() -> guard.ports().guard(InstanceName.of(words[1]), List.of()));
             case "look/0" -> {
-                return guard.heardOnTheWire().lines();
+                return guard.heardOnTheWire(renewalProblem).lines();
             }
             case "ungroup/1" -> guard.ungroup(words[1]);
             default -> throw new IllegalArgumentException("no such command: '" + line + "'");

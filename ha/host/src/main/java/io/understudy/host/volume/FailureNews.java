@@ -28,4 +28,9 @@ final class FailureNews {
         told = fails;
         return true;
     }
+
+    /** Returns whether the last report was a failure. */
+    boolean isFailing() {
+        return told;
+    }
 }

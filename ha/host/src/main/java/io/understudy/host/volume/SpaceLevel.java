@@ -19,7 +19,7 @@ public enum SpaceLevel {
         private static final int CALM_PERCENT = 2;
 
         private final Probe.Volume thresholds;
-        private SpaceLevel told = NORMAL;
+        private volatile SpaceLevel told = NORMAL;
 
         Watch(Probe.Volume thresholds) {
             this.thresholds = thresholds;
@@ -34,6 +34,15 @@ public enum SpaceLevel {
             boolean changed = now != told;
             told = now;
             return changed ? Optional.of(now) : Optional.empty();
+        }
+
+        SpaceLevel current() {
+            return told;
+        }
+
+        /** Returns the usage below which every level has ended. */
+        int normalBelow() {
+            return Math.max(1, thresholds.warning() - CALM_PERCENT);
         }
 
         private SpaceLevel of(int percent) {

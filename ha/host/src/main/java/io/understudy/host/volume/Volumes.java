@@ -1,15 +1,20 @@
 package io.understudy.host.volume;
 
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.service.Probe;
 import io.understudy.host.child.Children;
 import io.understudy.host.thread.CommonBeat;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -24,6 +29,9 @@ public final class Volumes implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** One slow write, as during a backup, is no alarm. */
+    private static final Duration ALARM_AFTER = Duration.ofSeconds(5);
 
     private final Children children;
     private final Executor workers;
@@ -65,6 +73,8 @@ public final class Volumes implements AutoCloseable {
         private final SpaceLevel.Watch level;
         private final FailureNews failure = new FailureNews();
         private int users;
+        private volatile int usedPercent;
+        private volatile Optional<Phrase> lastingProblem = Optional.empty();
 
         private Handle(String key, Probe.Volume volume, Duration interval) {
             this.key = key;
@@ -145,12 +155,48 @@ public final class Volumes implements AutoCloseable {
         }
     }
 
-    private void tick() {
-        List<Handle> all;
-        synchronized (watched) {
-            all = List.copyOf(watched.values());
+    /** Returns the volumes that are failing or filling up, without touching a disk. */
+    public List<Fault> faults(String node) {
+        List<Fault> faults = new ArrayList<>();
+        for (Handle one : handles()) {
+            String directory = one.check.directory();
+            one.lastingProblem
+                    .map(
+                            why ->
+                                    Fault.of(
+                                            "VOLUME_FAILED",
+                                            Severity.ALARM,
+                                            node,
+                                            directory,
+                                            why.asClause()))
+                    .ifPresent(fault -> faults.add(fault.onNode(node).about(directory)));
+            SpaceLevel level = one.level.current();
+            if (level != SpaceLevel.NORMAL) {
+                Severity severity =
+                        level == SpaceLevel.CRITICAL ? Severity.ALARM : Severity.WARNING;
+                faults.add(
+                        Fault.of(
+                                        "VOLUME_" + level,
+                                        severity,
+                                        node,
+                                        directory,
+                                        one.usedPercent,
+                                        one.level.normalBelow())
+                                .onNode(node)
+                                .about(directory));
+            }
         }
-        for (Handle one : all) {
+        return faults;
+    }
+
+    private List<Handle> handles() {
+        synchronized (watched) {
+            return List.copyOf(watched.values());
+        }
+    }
+
+    private void tick() {
+        for (Handle one : handles()) {
             one.check.tick();
             tell(one);
         }
@@ -161,8 +207,14 @@ public final class Volumes implements AutoCloseable {
         if (one.failure.isNews(state.problem().isPresent(), nanos.getAsLong())) {
             listener.writable(one.check.directory(), state.problem());
         }
+        if (state.failsIn(ALARM_AFTER, nanos.getAsLong()).filter(Duration::isZero).isPresent()) {
+            one.lastingProblem = state.problem();
+        } else if (!one.failure.isFailing()) {
+            one.lastingProblem = Optional.empty();
+        }
         if (state.usedPercent().isPresent()) {
             int used = state.usedPercent().getAsInt();
+            one.usedPercent = used;
             String directory = one.check.directory();
             one.level.at(used).ifPresent(level -> listener.space(directory, level, used));
         }

@@ -44,7 +44,7 @@ final class KeeperMain {
             input.setDaemon(true);
             input.start();
             while (end - System.nanoTime() > 0 && input.isAlive()) {
-                WireReport heard = new WireReport(host.keeper().rivals(), "", "");
+                WireReport heard = new WireReport(host.keeper().rivals(), "", "", "");
                 if (!heard.equals(told)) {
                     heard.lines().forEach(System.out::println);
                     told = heard;

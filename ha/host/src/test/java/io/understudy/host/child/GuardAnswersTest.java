@@ -23,6 +23,7 @@ class GuardAnswersTest {
                                         true,
                                         5)),
                         "",
+                        "",
                         "");
         byte[] bytes = (String.join("\n", report.lines()) + "\n").getBytes(UTF_8);
         for (int cut = 0; cut < bytes.length; cut++) {

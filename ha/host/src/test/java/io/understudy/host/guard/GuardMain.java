@@ -31,7 +31,7 @@ final class GuardMain {
                 new Guard(System::nanoTime, registry, HostPorts.open("test", System::nanoTime))) {
             // The sentinel waits for the app server to end.
             guard.jvmStarted(ProcessId.of(ProcessHandle.current().pid()).orElseThrow());
-            System.out.println("gate=" + guard.heardOnTheWire().gate());
+            System.out.println("gate=" + guard.heardOnTheWire("").gate());
             guard.noted(
                     () -> {
                         for (int i = 0; i < addresses.size(); i++) {

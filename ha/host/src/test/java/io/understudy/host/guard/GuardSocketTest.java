@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.address.WireReport;
 import io.understudy.host.port.HostPorts;
 import io.understudy.os.process.ProcessId;
 import io.understudy.testsupport.Timing;
@@ -132,6 +133,14 @@ class GuardSocketTest {
                     () -> socket.obey(line, System.nanoTime()),
                     line);
         }
+    }
+
+    @Test
+    void reportsWhyItCannotRenew() {
+        assertEquals("", WireReport.read(socket.obey("look", System.nanoTime())).renewals());
+        socket.cannotRenew("port taken");
+        assertEquals(
+                "port taken", WireReport.read(socket.obey("look", System.nanoTime())).renewals());
     }
 
     private ProcessId startServer() throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.service.Probe;
 import io.understudy.host.Wait;
 import io.understudy.host.child.Children;
@@ -123,6 +124,17 @@ class VolumesTest {
         Wait.until("no mark", LIMIT, this::noMarks);
     }
 
+    private void awaitFaults(String... expected) throws Exception {
+        Wait.until(
+                "faults " + List.of(expected),
+                Duration.ofSeconds(30),
+                () ->
+                        volumes.faults("alpha").stream()
+                                .map(Fault::code)
+                                .toList()
+                                .equals(List.of(expected)));
+    }
+
     private boolean noMarks() {
         try (var files = Files.list(directory)) {
             return files.noneMatch(f -> f.getFileName().toString().startsWith(".understudy"));
@@ -156,8 +168,14 @@ class VolumesTest {
                         .toString()
                         .contains("No space left on device"),
                 () -> String.valueOf(handle.state().problem().orElseThrow()));
+        awaitFaults("VOLUME_FAILED", "VOLUME_CRITICAL");
+        run(List.of("truncate", "-s", "900K", filling.toString()));
+        awaitFaults("VOLUME_SERIOUS");
+        run(List.of("truncate", "-s", "790K", filling.toString()));
+        awaitFaults("VOLUME_WARNING");
         Files.delete(filling);
         await(handle, true);
+        awaitFaults();
         Wait.until(
                 "events",
                 LIMIT,
@@ -227,12 +245,13 @@ class VolumesTest {
             assertTrue(
                     handle.state().problem().orElseThrow().toString().contains("does not end"),
                     () -> String.valueOf(handle.state().problem().orElseThrow()));
-            TimeUnit.MILLISECONDS.sleep(500);
+            awaitFaults("VOLUME_FAILED");
             assertEquals(1, writers(where), "one process hangs, no other is started");
         } finally {
             run(List.of("fsfreeze", "--unfreeze", where.toString()));
         }
         await(handle, true);
+        awaitFaults();
         volumes.close();
         Wait.until("no writer", LIMIT, () -> writers(where) == 0);
     }

@@ -10,6 +10,7 @@ import io.understudy.core.address.Confirmation.Seen;
 import io.understudy.core.address.Confirmation.Verdict;
 import io.understudy.core.address.Rivalry;
 import io.understudy.core.address.WireReport.Rival;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -21,6 +22,7 @@ import io.understudy.core.time.Moment;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.thread.Coalesced;
 import io.understudy.host.thread.CommonBeat;
+import io.understudy.node.address.AddressFaults;
 import io.understudy.node.address.ByHand;
 import io.understudy.node.address.HostFitness;
 import io.understudy.node.address.VirtualAddresses;
@@ -67,6 +69,7 @@ public final class AddressWatch {
     private final Executor workers;
     private final LongSupplier nanos;
     private final Coalesced look;
+    private final AddressFaults faults;
     private final Map<InstanceName, Optional<Phrase>> told = new ConcurrentHashMap<>();
     private final Map<VirtualAddress, Due> due = new ConcurrentHashMap<>();
     private final Map<InstanceName, String> unguarded = new ConcurrentHashMap<>();
@@ -90,6 +93,7 @@ public final class AddressWatch {
             Executor workers,
             LongSupplier nanos) {
         this.self = node.name();
+        this.faults = new AddressFaults(self);
         this.heartbeat = heartbeat;
         this.client = client;
         this.neighbours = new MemberLinks(node);
@@ -112,6 +116,23 @@ public final class AddressWatch {
         if (recoveries != null) {
             look.ask();
         }
+    }
+
+    /** Returns the current faults of the addresses that are assigned here. Does not block. */
+    public List<Fault> faults(VirtualAddresses addresses) {
+        List<Rival> claims = guard.heard().rivals();
+        return addresses.here().entrySet().stream()
+                .flatMap(
+                        one ->
+                                faults
+                                        .of(one.getKey(), one.getValue(), claims, nanos.getAsLong())
+                                        .stream())
+                .toList();
+    }
+
+    /** Returns why the addresses of an instance cannot be assigned here. Does not block. */
+    public Optional<Phrase> obstacle(InstanceName instance) {
+        return told.getOrDefault(instance, Optional.empty());
     }
 
     private synchronized void look() {
@@ -138,7 +159,7 @@ public final class AddressWatch {
     /** Whether the addresses could come here: said when this node starts, and when it changes. */
     private void fitness(InstanceName name, InstanceParts parts) {
         Optional<Phrase> problem = HostFitness.problem(parts.instance(), guard, self);
-        if (!problem.equals(told.getOrDefault(name, Optional.empty()))) {
+        if (!problem.equals(obstacle(name))) {
             told.put(name, problem);
             happenings.addressesPossible(name, problem);
         }
@@ -164,10 +185,18 @@ public final class AddressWatch {
             if (news) {
                 rivals.put(rival.address(), new Rivalry(rival.mac(), rival.nanos()));
                 ByHand.find(neighbours, client, rival.address().address(), rival.mac())
-                        .thenAccept(where -> happenings.addressRival(instance, rival, where));
+                        .thenAcceptAsync(where -> claimed(instance, rival, where), workers);
                 recoveries.changed();
             }
         }
+    }
+
+    private void claimed(InstanceName instance, Rival rival, Optional<ByHand> where) {
+        happenings.addressRival(instance, rival, where);
+        faults.claimed(
+                rival.address(),
+                where,
+                where.isPresent() || neighbours.memberAt(rival.mac()).isPresent());
     }
 
     private void reach(
@@ -260,15 +289,18 @@ public final class AddressWatch {
         Runnable general =
                 () -> tell(instance, finding.verdict().name(), address, arrival, finding);
         if (finding.verdict() != Verdict.ELSEWHERE) {
+            faults.unreached(address, finding, Optional.empty());
             general.run();
             return;
         }
         ByHand.find(neighbours, client, address.address(), finding.mac().orElse("-"))
                 .thenAccept(
-                        where ->
-                                where.ifPresentOrElse(
-                                        w -> happenings.addressElsewhere(instance, finding, w),
-                                        general));
+                        where -> {
+                            faults.unreached(address, finding, where);
+                            where.ifPresentOrElse(
+                                    w -> happenings.addressElsewhere(instance, finding, w),
+                                    general);
+                        });
     }
 
     private void tell(

@@ -129,6 +129,7 @@ final class Launcher {
                     open.add(new RenewalSender(setup.node(), Secret.load(setup.secret()), source))
                             ::ordered);
         } catch (IOException e) {
+            socket.cannotRenew(String.valueOf(e.getMessage()));
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} Until then, a pause of the server can cost its leases.",

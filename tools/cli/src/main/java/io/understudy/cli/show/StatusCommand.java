@@ -45,7 +45,9 @@ public final class StatusCommand extends WatchedCommand {
             return List.of();
         }
         List<String> lines = new ArrayList<>();
-        if (backup.path("state").asText().matches("NONE|OLD|FAILED")) {
+        // Failed and overdue backups are alarms.
+        String reminders = backup.path("scheduled").asBoolean() ? "NONE" : "NONE|OLD";
+        if (backup.path("state").asText().matches(reminders)) {
             lines.add(backup.path("message").asText());
         }
         for (JsonNode store : backup.path("stores")) {
@@ -63,9 +65,6 @@ public final class StatusCommand extends WatchedCommand {
                                                 + store.path("name").asText(),
                                         window.path("from").asText(),
                                         window.path("to").asText()));
-            }
-            if (store.at("/contentCheck/result").asText().equals("DIFFERENT")) {
-                lines.add(store.at("/contentCheck/message").asText());
             }
         }
         backup.path("problems").forEach(problem -> lines.add(problem.asText()));
