@@ -18,6 +18,9 @@ const CHECK_TONES = { EQUAL: "good", INCONCLUSIVE: "warn", DIFFERENT: "alarm" };
 const NARROWEST = 1;
 
 /** @param {Store} store */
+export const isReplicated = ({ kind }) => kind === "BUNDLED" || kind === "ADOPTED";
+
+/** @param {{ instance: string, name: string }} store */
 export const nameOf = ({ instance, name }) => `${instance}/${name}`;
 
 /**
@@ -55,14 +58,13 @@ function contentCheck({ contentCheck: check, kind, instance }) {
  */
 function row(store, start, busy) {
   const { instance, name, kind, backedUp, gap, windows } = store;
-  const replicated = kind === "BUNDLED" || kind === "ADOPTED";
   return h("tr", { "data-key": nameOf(store) },
     cell("clusterbackup.store", name.replace(/^files:/, ""), small(`${instance} · ${t(`clusterbackup.kind-${kind}`)}`)),
     cell("clusterbackup.backed-up", backedUp ? mark("good", both(backedUp)) : [mark("warn", t("clusterbackup.not-covered")), h("p", {}, withCommands(gap))]),
     cell("clusterbackup.windows", windows.length > 0 ? timeline(windows, start) : small(t("clusterbackup.no-window"))),
     cell("clusterbackup.standby", contentCheck(store)),
     may("backup.manage") && cell("clusterbackup.actions", h("div", { class: "deeds" },
-      replicated && button("restore", "clusterbackup.recover-open", { class: "small", value: nameOf(store), disabled: busy || (!backedUp && windows.length === 0) }),
+      isReplicated(store) && button("restore", "clusterbackup.recover-open", { class: "small", value: nameOf(store), disabled: busy || (!backedUp && windows.length === 0) }),
       kind !== "COLD" && button("compare", "clusterbackup.compare", { class: "small quiet", value: instance, disabled: busy }))));
 }
 

@@ -8,7 +8,7 @@ import { may } from "../page/me.js";
 import { Refusal, isSignedIn } from "../page/node.js";
 import { download, request } from "../page/request.js";
 import { t } from "../page/text.js";
-import { coverageCard, nameOf } from "./coverage.js";
+import { coverageCard, isReplicated, nameOf } from "./coverage.js";
 import { askPassphrase } from "./passphrase.js";
 import { askReplace, askRestore, restoredCard } from "./recovery.js";
 import { ScheduleForm } from "./schedule.js";
@@ -43,6 +43,8 @@ const restoredPath = (id) => `cluster-backup/restores/${encodeURIComponent(id)}`
 
 const running = () => model.run?.state === "RUNNING" ? model.run : model.status?.running ?? model.activity?.runs.find(({ state }) => state === "RUNNING");
 
+const databases = () => model.status?.stores.filter(isReplicated) ?? [];
+
 function draw() {
   document.getElementById("name")?.replaceChildren(t("clusterbackup.title"));
   document.title = `${t("clusterbackup.title")} – Understudy`;
@@ -58,7 +60,7 @@ function draw() {
     h("div", { class: "notes", role: "status", "data-key": "notes" }, complaints(model), run && runNote(run)),
     activity?.restored.map((restored) => restoredCard(restored, busy)),
     status && coverageCard(status, busy),
-    list && archiveCard(list, busy, downloads),
+    list && archiveCard(list, busy, downloads, databases().length > 0),
     schedule.render(),
     status && restoreCard(status.offSite, list?.archives[0]?.name)));
 }
@@ -129,6 +131,14 @@ async function attempt(work) {
 
 const hasDefault = () => schedule.stored?.passphraseSet ?? false;
 
+/** @param {import("./recovery.js").Choice} choice */
+function restore(choice) {
+  const byName = new Map([...model.list?.offSite ?? [], ...model.list?.archives ?? []].map((archive) => [archive.name, archive]));
+  const archives = [...byName.values()].sort((a, b) => Date.parse(b.created) - Date.parse(a.created));
+  askRestore({ databases: databases(), archives, restored: model.activity?.restored ?? [], hasDefault: hasDefault() }, choice,
+    (body) => startRun("cluster-backup/restores", body));
+}
+
 /** @type {Record<string, (name: string) => unknown>} */
 const ACTIONS = {
   create: () => askPassphrase({
@@ -138,9 +148,8 @@ const ACTIONS = {
     title: t("clusterbackup.verify-title"), text: t("clusterbackup.verify-about", { archive: name }), confirm: t("clusterbackup.verify"),
     isNew: false, hasDefault: hasDefault(),
   }, (body) => startRun(`${pathOf(name)}/verify`, body)),
-  restore: (database) => askRestore({
-    database, windows: model.status?.stores.find((store) => nameOf(store) === database)?.windows ?? [], hasDefault: hasDefault(),
-  }, (body) => startRun("cluster-backup/restores", body)),
+  restore: (database) => restore({ database, archive: "" }),
+  "restore-archive": (archive) => restore({ database: nameOf(databases()[0]), archive }),
   replace: (id) => {
     const restored = model.activity?.restored.find((one) => one.id === id);
     return restored && askReplace(restored, () => attempt(() => startRun(`${restoredPath(id)}/replace`, {})));

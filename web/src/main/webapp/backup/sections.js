@@ -58,14 +58,16 @@ export function runNote({ kind, state, node, archive, bytes: size, totalBytes, s
  * @param {Archive} archive
  * @param {boolean} busy
  * @param {boolean} downloading
+ * @param {boolean} restorable
  */
-function row({ name, node, path, bytes: size, created, scheduled }, busy, downloading) {
+function row({ name, node, path, bytes: size, created, scheduled }, busy, downloading, restorable) {
   return h("tr", { "data-key": `${node}/${name}` },
     cell("clusterbackup.created", both(created), h("small", {}, t(scheduled ? "clusterbackup.scheduled" : "clusterbackup.manual"))),
     cell("clusterbackup.file", name, h("small", {}, `${node}: ${path.endsWith(name) ? path.slice(0, -name.length) : path}`)),
     cell("clusterbackup.size", bytes(size)),
     may("backup.manage") && cell("clusterbackup.actions", h("div", { class: "deeds" },
       button("download", downloading ? "clusterbackup.downloading" : "clusterbackup.download", { class: "small", value: name, disabled: downloading }),
+      restorable && button("restore-archive", "clusterbackup.recover-open", { class: "small", value: name, disabled: busy }),
       button("verify", "clusterbackup.verify-open", { class: "small quiet", value: name, disabled: busy }),
       button("delete", "clusterbackup.delete-open", { class: "small quiet", value: name }))));
 }
@@ -74,15 +76,16 @@ function row({ name, node, path, bytes: size, created, scheduled }, busy, downlo
  * @param {Archives} list
  * @param {boolean} busy
  * @param {Set<string>} downloads the names of the archives that are being downloaded
+ * @param {boolean} restorable whether the cluster has a replicated database
  */
-export function archiveCard({ archives, unreachable, offSite }, busy, downloads) {
+export function archiveCard({ archives, unreachable, offSite }, busy, downloads, restorable) {
   const columns = ["clusterbackup.created", "clusterbackup.file", "clusterbackup.size", ...may("backup.manage") ? ["clusterbackup.actions"] : []];
   return h("section", { class: "card archives", "data-key": "archives", "aria-label": t("clusterbackup.archives") },
     h("h2", {}, t("clusterbackup.archives")),
     warningLines(unreachable.map((node) => t("clusterbackup.unreachable", { node }))),
     h("p", { class: "label" }, offSite.length > 0 ? t("clusterbackup.off-site-count", { number: offSite.length, time: both(offSite[0].created) })
       : t(archives.length === 0 ? "clusterbackup.no-archives" : "clusterbackup.off-site")),
-    archives.length > 0 && h("table", {}, head(...columns), h("tbody", {}, archives.map((archive) => row(archive, busy, downloads.has(archive.name))))));
+    archives.length > 0 && h("table", {}, head(...columns), h("tbody", {}, archives.map((archive) => row(archive, busy, downloads.has(archive.name), restorable)))));
 }
 
 /**

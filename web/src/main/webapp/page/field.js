@@ -1,5 +1,6 @@
 // Form fields that show the server's validation errors.
 
+import { withCommands } from "./command.js";
 import { h } from "./dom.js";
 import { refused } from "./frame.js";
 import { Refusal } from "./node.js";
@@ -35,7 +36,7 @@ export function field({ name, label, hint, errors, key = name, changed = false, 
   }
   return h("div", { class: `field${changed ? " changed" : ""}${own.length > 0 ? " invalid" : ""}`, "data-key": key },
     h("label", { for: control.id }, label), control,
-    h("div", { id: `about-${name}` }, own.map((error) => h("small", { class: "because" }, sentence(error))), hint && h("small", {}, hint)),
+    h("div", { id: `about-${name}` }, own.map((error) => h("small", { class: "because" }, withCommands(sentence(error)))), hint && h("small", {}, hint)),
     extra);
 }
 

@@ -17,7 +17,7 @@ const LIST = {
   read: (line) => line.split(/[,，、]/).map((one) => one.trim()).filter(Boolean),
 };
 // Quotation marks hold an argument together as in a shell; nothing else of a shell applies.
-const COMMAND = {
+export const COMMAND = {
   fits: isPlainList,
   show: (value) => value.map(plain).map((one) => /^[^\s'"]+$/.test(one) ? one : `'${one.replaceAll("'", `'"'"'`)}'`).join(" "),
   read: (line) => (line.match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? []).map((one) => one.replace(/'([^']*)'|"([^"]*)"/g, "$1$2")),

@@ -2,6 +2,7 @@
 // is watched until the other node can take over. Then a built-in service can be enabled. The steps follow from how the
 // cluster is, so that a reloaded page continues where it was.
 
+import { teardownCard } from "../protect/teardown.js";
 import { ServicesPanel } from "../services/panel.js";
 import { command, copyText } from "./command.js";
 import { h, morph } from "./dom.js";
@@ -13,6 +14,7 @@ import { Refusal, ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
 import { protectionCard } from "./protection.js";
 import { bytes, duration, number, said, t, word } from "./text.js";
+import { replicaProgress, stepList } from "./wizard.js";
 
 const STEPS = ["join", "choose", "compare", "copy", "services"];
 const NEW = "";
@@ -36,12 +38,6 @@ const paired = () => model.view.groups.find((group) => group.name === new URLSea
 
 function firstStep() {
   return paired() ? "copy" : model.view.members.some(isMissing) ? "join" : "choose";
-}
-
-function way() {
-  const now = STEPS.indexOf(model.step);
-  return h("ol", { class: "way", "aria-label": t("pairing.steps") }, STEPS.map((step, i) =>
-    h("li", { "aria-current": i === now && "step" }, i < now ? sign("good") : `${i + 1} `, t(`pairing.step-${step}`))));
 }
 
 function button(key, what, kind, more) {
@@ -175,13 +171,6 @@ function compare() {
   ];
 }
 
-function progress(database) {
-  const percent = database.resyncPercent ?? 0;
-  return [h("progress", { max: 100, value: percent, "aria-label": database.name }), " ",
-    database.resyncLeftSeconds == null ? t("databases.resync", { percent: number(percent) })
-      : t("databases.resync-left", { percent: number(percent), time: duration(database.resyncLeftSeconds) })];
-}
-
 function copying() {
   const group = paired();
   if (!group) {
@@ -203,7 +192,7 @@ function copying() {
           cell("pairing.second", badge(one.promotable ? "good" : "busy", t(one.promotable ? "pairing.can" : "pairing.not-yet")),
             !one.promotable && one.headline && h("p", { class: "label" }, said(one.headline.what))),
           cell("databases.title", one.databases.length === 0 ? "–" : one.databases.filter((database) => database.node !== one.active).map((database) =>
-            h("p", { "data-key": database.name }, database.name, ": ", database.role === "RESYNCING" ? progress(database) : word("role", database.role))))))))),
+            h("p", { "data-key": database.name }, database.name, ": ", database.role === "RESYNCING" ? replicaProgress(database) : word("role", database.role))))))))),
   ];
 }
 
@@ -211,11 +200,19 @@ function services() {
   return [panel.render(), h("p", { class: "buttons", "data-key": "finish" }, h("a", { class: "button", href: "index.html" }, t("builtin.finish")))];
 }
 
+function applicationOffer() {
+  return may("configuration.commands") && alone().length === 0 && h("p", { class: "card", "data-key": "application" },
+    t("protect.offer"), " ", h("a", { id: "protect-offer", href: "protect.html" }, t("protect.title")));
+}
+
 function page() {
   const contents = { join, choose, compare, copy: copying, services }[model.step];
   return h("main", { id: "all" },
     h("div", { class: "notes", role: "status" }, complaints(model)),
-    !model.view ? !model.problem && !model.silent && loading() : [way(), contents(), model.step !== "services" && protectionCard(model.view)]);
+    !model.view ? !model.problem && !model.silent && loading() : [
+      stepList("pairing", STEPS, model.step), ["choose", "services"].includes(model.step) && applicationOffer(), contents(),
+      model.step !== "services" && protectionCard(model.view), ["join", "choose"].includes(model.step) && teardownCard(model.view.groups),
+    ]);
 }
 
 function draw() {

@@ -12,6 +12,7 @@ export const GROUPS = [
     { page: "events", title: "events.title", needs: "cluster.read" },
     { page: "availability", id: "availability-report", title: "page.availability", needs: "cluster.read" },
     { page: "pairing", title: "pairing.title", needs: "group.pair" },
+    { page: "protect", title: "protect.menu", needs: "configuration.commands" },
     { page: "configuration", title: "configuration.title", needs: "configuration.read" },
     { page: "timers", title: "timers.title", needs: "cluster.read" },
     { page: "splits", title: "split.title", needs: "cluster.read" },

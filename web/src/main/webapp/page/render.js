@@ -48,6 +48,7 @@ export function page(model) {
 function nothingYet() {
   return h("section", { class: "banner warn", "data-key": "nothing" }, sign("warn"),
     h("div", {}, h("h2", {}, t("page.no-groups")), h("p", {}, withCommands(t("page.no-groups-next"))),
+      h("p", {}, h("a", { href: "protect.html" }, t("protect.title"))),
       h("p", {}, h("a", { href: "services.html" }, t("builtin.offer")))));
 }
 

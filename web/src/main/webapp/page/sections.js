@@ -1,5 +1,6 @@
 // The page of one instance: what is the matter, what can be done and at what cost, what happened.
 
+import { teardownCard } from "../protect/teardown.js";
 import { whyUnable } from "./act.js";
 import { command, withCommands } from "./command.js";
 import { copiesPanel } from "./copies.js";
@@ -50,6 +51,7 @@ export function page(model) {
     setAsideCard(model),
     past(model.moves ?? []),
     h("section", { class: "card", id: "last", "data-key": "last" }, h("h2", {}, t("section.events")), eventList(events, name)),
+    teardownCard([group], name),
     h("details", { class: "card", id: "why", "data-key": "why" }, h("summary", {}, h("h2", {}, t("action.why"))),
       h("p", {}, h("strong", {}, group.name), " ", group.description),
       h("dl", {}, facts(view, group, instance)),

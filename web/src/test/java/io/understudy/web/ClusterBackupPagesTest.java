@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,6 +197,44 @@ class ClusterBackupPagesTest {
         user.sees("#backup-run", "is replaced");
         assertEquals("replace mariadb", backups.requests.get(2));
         assertEquals(0, user.count(".restored"));
+    }
+
+    @Test
+    void aDatabaseIsRestoredFromAChosenArchive() throws Exception {
+        backups.stores =
+                Stream.of("nms", "shop")
+                        .map(
+                                name ->
+                                        new StoreCoverage(
+                                                name,
+                                                "db",
+                                                StoreKind.BUNDLED,
+                                                null,
+                                                null,
+                                                List.of(),
+                                                null))
+                        .toList();
+        user.visit("cluster-backup.html");
+        browser.click("[data-backup=create]");
+        user.enter("archive-passphrase", PASSPHRASE);
+        user.enter("archive-repeat", PASSPHRASE);
+        user.confirm();
+        user.sees("#backup-run", "Created");
+
+        browser.click("[data-backup=restore-archive]:enabled");
+        browser.choose("#field-restore-database", "shop/db");
+        user.sees("#restore-preview", "a copy of shop/db as of");
+        user.enter("archive-passphrase", PASSPHRASE);
+        browser.look("backups-restore-archive");
+        user.confirm();
+        user.sees(".restored", "shop/db");
+        assertEquals(
+                List.of("restore shop/db null from campus-1-alpha-manual.backup"),
+                backups.requests);
+
+        browser.click("[data-backup=restore-archive]:enabled");
+        browser.choose("#field-restore-database", "shop/db");
+        user.sees("#restore-preview", "restored earlier is discarded");
     }
 
     @Test

@@ -114,6 +114,7 @@ record NodeApiFactory(
                 context.node(),
                 new ServingLook(context.node(), context.data()),
                 cluster.configurations(),
+                cluster.peering().ledger(),
                 status.views(),
                 history.events(),
                 cluster.server(),

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -92,6 +93,36 @@ final class Newcomer implements AutoCloseable {
         browser.value("(() => { " + element + ".focus(); " + element + ".select?.(); })()");
         browser.type(text);
         inputs++;
+    }
+
+    /** Chooses an option of a list, as soon as it is offered. */
+    void chooses(String field, String value) {
+        finds("#" + field + " option[value=\"" + value + "\"]");
+        browser.choose("#" + field, value);
+        inputs++;
+    }
+
+    /** Returns the texts of all elements that match. */
+    List<String> readsAll(String selector) {
+        return browser.value(
+                        "[...document.querySelectorAll('"
+                                + selector
+                                + "')].map((one) => one.innerText)")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /** Presses a button and waits for a text. Enters the password again if the page asks for it. */
+    void submits(String button, String result) {
+        String asked = "Boolean(document.querySelector('#ask[open] #ask-password'))";
+        clicks(button);
+        awaits(asked + " || document.body.innerText.includes('" + result + "')");
+        if (browser.value(asked).asBoolean()) {
+            types("ask-password", PASSWORD);
+            pressesEnter();
+            reads(result);
+        }
     }
 
     void pressesEnter() {

@@ -1,7 +1,9 @@
 package io.understudy.web.pairing;
 
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.pairing.PairPlan;
 import io.understudy.core.view.ComparisonView;
+import io.understudy.core.view.HostInventory;
 import io.understudy.core.view.PairingView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
@@ -14,13 +16,16 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -35,6 +40,37 @@ public class PairingResource {
     private static final String COMMANDS = "configuration.commands";
 
     @Inject private NodeSource source;
+
+    /** Returns what could be protected on each node. */
+    @GET
+    @Path("inventory")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.read")
+    @Operation(
+            summary = "List the systemd units and database servers of each node's host",
+            description = "`complete` is false for a node that could not list them.")
+    public List<HostInventory> inventory() throws RefusedException {
+        return source.node().pairing().inventory();
+    }
+
+    /** Whether an instance of a name has ever run in this cluster. */
+    public record InstanceNameUse(boolean used) {}
+
+    /** Returns whether a name has a history that a new instance would inherit. */
+    @GET
+    @Path("names/{name}")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.read")
+    @Operation(
+            summary = "Check whether an instance name was ever used",
+            description =
+                    "A new instance with a used name starts on the node where the earlier one ended,"
+                            + " and with that node's data, whatever its `home`.")
+    public InstanceNameUse nameUse(@PathParam("name") String name) throws RefusedException {
+        return new InstanceNameUse(
+                InstanceName.isValid(name)
+                        && source.node().pairing().wasUsed(InstanceName.of(name)));
+    }
 
     /** Compares both hosts. */
     @POST

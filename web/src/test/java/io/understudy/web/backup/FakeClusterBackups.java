@@ -137,7 +137,8 @@ public final class FakeClusterBackups implements ClusterBackups {
     @Override
     public BackupRun restore(
             String database, String time, String archive, String given, String by) {
-        requests.add("restore " + database + " " + time);
+        requests.add(
+                "restore " + database + " " + time + (archive == null ? "" : " from " + archive));
         BackupRun run = ended(BackupRunKind.RESTORE, "campus-1-alpha-scheduled.backup", by);
         String[] names = database.split("/");
         restored.add(

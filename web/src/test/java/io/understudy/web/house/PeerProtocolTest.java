@@ -102,6 +102,7 @@ class PeerProtocolTest {
                                 "stream /cluster-backup/restore",
                                 "stream /cluster-backup/state",
                                 "stream /cluster-backup/uncopied",
+                                "stream /pairing/inventory",
                                 "stream /configuration-history",
                                 "stream /content-check/rows",
                                 "stream /content-check/start")),

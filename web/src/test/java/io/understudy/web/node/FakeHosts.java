@@ -1,10 +1,14 @@
 package io.understudy.web.node;
 
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.pairing.PairPlan;
 import io.understudy.core.view.ComparisonView;
 import io.understudy.core.view.ComparisonView.Row;
+import io.understudy.core.view.HostInventory;
+import io.understudy.core.view.HostInventory.InstalledServer;
+import io.understudy.core.view.HostInventory.InstalledUnit;
 import io.understudy.core.view.HostView;
 import io.understudy.core.view.InvitationView;
 import io.understudy.core.view.PairingView;
@@ -31,7 +35,7 @@ public final class FakeHosts implements Hosts, Pairing {
     /** The hosts that have come. */
     public final List<String> come = new CopyOnWriteArrayList<>();
 
-    /** Whether the other host's clock and PostgreSQL are not as they should be. */
+    /** Whether the other host's clock, PostgreSQL and units are not as they should be. */
     public volatile boolean unfit;
 
     private volatile boolean invited;
@@ -102,6 +106,26 @@ public final class FakeHosts implements Hosts, Pairing {
     @Override
     public void stop(NodeName member, boolean handOver, String by) {
         asked.add("stop " + member + " " + handOver + " " + by);
+    }
+
+    @Override
+    public List<HostInventory> inventory() {
+        return List.of(inventory("alpha", true), inventory("beta", unfit));
+    }
+
+    @Override
+    public boolean wasUsed(InstanceName name) {
+        return name.value().equals("nms");
+    }
+
+    private static HostInventory inventory(String node, boolean running) {
+        return new HostInventory(
+                node,
+                true,
+                List.of(
+                        new InstalledUnit("nginx.service", running),
+                        new InstalledUnit("shop.service", false)),
+                List.of(new InstalledServer("postgresql", "/var/lib/postgresql/15/main", 5433)));
     }
 
     @Override

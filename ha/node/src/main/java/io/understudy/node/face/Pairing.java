@@ -1,12 +1,26 @@
 package io.understudy.node.face;
 
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.pairing.PairPlan;
 import io.understudy.core.view.ComparisonView;
+import io.understudy.core.view.HostInventory;
 import io.understudy.core.view.PairingView;
+import java.util.List;
 import java.util.Optional;
 
 /** Two nodes become a pair as a person chooses. */
 public interface Pairing {
+
+    /** Returns what is installed on the host of each node; waits 18 s at most for each. */
+    List<HostInventory> inventory();
+
+    /**
+     * Returns whether an instance of this name has ever run. The ledger outlives a removed
+     * instance, so a new one of that name starts where the old one ended, whatever its home.
+     *
+     * @throws RefusedException if no quorum answers
+     */
+    boolean wasUsed(InstanceName name) throws RefusedException;
 
     /**
      * Compares both hosts by their own words; waits for them, 20 s at most.

@@ -13,6 +13,8 @@ import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.instance.InstanceName;
+import io.understudy.core.ledger.Ledger;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.pairing.HostComparison;
 import io.understudy.core.pairing.HostComparison.Side;
@@ -21,10 +23,12 @@ import io.understudy.core.pairing.PairPlan;
 import io.understudy.core.pairing.ServingTraits;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ComparisonView;
+import io.understudy.core.view.HostInventory;
 import io.understudy.core.view.PairingView;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
+import io.understudy.node.face.MajorityWait;
 import io.understudy.node.face.Pairing;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Status;
@@ -56,10 +60,12 @@ public final class PairDesk implements Pairing {
     private final NodeConfiguration node;
     private final ServingLook host;
     private final Configurations configurations;
+    private final Ledger ledger;
     private final Status status;
     private final Happenings happenings;
     private final PeerClient client;
     private final Clock wall;
+    private final HostInventories inventories;
 
     /** On the wire: ports that will be needed. */
     record Needs(List<Integer> ports) {}
@@ -69,6 +75,7 @@ public final class PairDesk implements Pairing {
             NodeConfiguration node,
             ServingLook host,
             Configurations configurations,
+            Ledger ledger,
             Status status,
             Happenings happenings,
             PeerServer server,
@@ -77,11 +84,34 @@ public final class PairDesk implements Pairing {
         this.node = node;
         this.host = host;
         this.configurations = configurations;
+        this.ledger = ledger;
         this.status = status;
         this.happenings = happenings;
         this.client = client;
         this.wall = wall;
+        this.inventories = new HostInventories(node.name(), server, client);
         server.handle(HOST, request -> host.traits(request.body().ports()));
+    }
+
+    @Override
+    public List<HostInventory> inventory() {
+        return status.view().members().stream()
+                .filter(member -> !member.role().equals("WITNESS") && !member.removed())
+                .map(
+                        member ->
+                                isOnline(member)
+                                        ? inventories.of(NodeName.of(member.name()))
+                                        : HostInventory.unknown(member.name()))
+                .toList();
+    }
+
+    @Override
+    public boolean wasUsed(InstanceName name) throws RefusedException {
+        return MajorityWait.confirmed(ledger.read(name), LIMIT).isPresent();
+    }
+
+    private static boolean isOnline(ClusterView.Member member) {
+        return List.of("SELF", "HEARD").contains(member.contact());
     }
 
     @Override
@@ -109,7 +139,7 @@ public final class PairDesk implements Pairing {
         if (found.isEmpty() || found.get().role().equals("WITNESS")) {
             throw invalid(field, Phrase.of("no-cluster-node", name), Phrase.of("choose-a-node"));
         }
-        if (!List.of("SELF", "HEARD").contains(found.get().contact())) {
+        if (!isOnline(found.get())) {
             throw invalid(field, Phrase.of("not-heard", name), Phrase.of("start-or-invite"));
         }
         return found.get();
