@@ -30,6 +30,7 @@ const SECTIONS = {
   "members": "day-by-day.html#quorum",
   "notices": "notices.html#configure",
   "pairing": "set-up.html#in-the-browser",
+  "protect": "protect.html",
   "people": "people.html#accounts-and-api-tokens",
   "presence/chat-users": "presence.html#homes",
   "presence/presence": "presence.html#failover-and-switchover",
