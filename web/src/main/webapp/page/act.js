@@ -13,6 +13,7 @@ import { holdForm, holdRequest } from "./hold.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { sign } from "./parts.js";
 import { peerOffForm } from "./protection.js";
+import { actOnService } from "./servicecontrols.js";
 import { offer } from "./situation.js";
 import { because, duration, number, t } from "./text.js";
 
@@ -48,13 +49,13 @@ export function letButtonsAct({ model, draw }) {
   };
   const page = { model, ask, draw, notBegun };
   document.addEventListener("click", (event) => {
-    const { do: kind, instance, service } = event.target.closest("button[data-do]")?.dataset ?? {};
+    const { do: kind, instance } = event.target.closest("button[data-do]")?.dataset ?? {};
     if (kind === "dismiss") {
       shown(null);
     } else if (["hold", "release"].includes(kind)) {
       askHold(kind, instance, shown);
     } else if (kind?.endsWith("_SERVICE")) {
-      askService(kind, instance, service, shown);
+      actOnService(event.target.closest("button").dataset, (failed) => shown(failed ? notBegun(kind, instance, failed) : null));
     } else if (COPY_ACTIONS.includes(kind)) {
       copy(event.target.closest("button").dataset, page);
     } else if (kind === "PEER_IS_OFF") {
@@ -79,35 +80,6 @@ function askHold(kind, instance, shown) {
   openDialog(holdForm(kind, instance), () => {
     const { path: where, options } = holdRequest(kind, instance, (id) => $(id).value.trim());
     send(kind.toUpperCase(), instance, () => ask(where, options, 15000), shown);
-  });
-}
-
-// To start is what somebody wants who sees that it is stopped; everything else is asked first. A stop that would move
-// the instance is refused with that reason, and asked again.
-function askService(kind, instance, service, shown, reason) {
-  const act = kind.replace("_SERVICE", "").toLowerCase();
-  const where = path(instance, `services/${encodeURIComponent(service)}/${act}${reason ? "?confirm=true" : ""}`);
-  const request = () => ask(where, { method: "POST" });
-  if (kind === "START_SERVICE") {
-    send(kind, instance, request, shown);
-    return;
-  }
-  const values = { service, action: t(`action.${kind}`) };
-  openDialog([
-    h("h2", {}, t("services.ask", values)),
-    h("p", { class: reason ? "problem" : null }, reason ?? t(`services.${act}-ask`, values)),
-    buttons(t("action.now", values)),
-  ], async () => {
-    try {
-      await request();
-      shown(null);
-    } catch (failed) {
-      if (kind === "STOP_SERVICE" && !reason && failed.problem?.code === "WRONG_STATE" && !isAsking()) {
-        askService(kind, instance, service, shown, failed.problem.detail);
-      } else {
-        shown(notBegun(kind, instance, failed));
-      }
-    }
   });
 }
 

@@ -7,24 +7,39 @@ import { ROOT } from "./root.js";
 import { t } from "./text.js";
 
 /**
- * @typedef {{ name: string, node: string, critical: boolean, condition: string, endings: number }} Service
+ * @typedef {{ name: string, node: string, critical: boolean, mode?: string, condition: string, endings: number }} Service
  * @typedef {{ service: string, text: string }} Evidence
  */
 
 const LINES = 3;
 const REQUEST_MILLIS = 4000;
 
+/** @param {{ condition: string }} service */
+export const isFailing = ({ condition }) => ["DOWN", "FAILED"].includes(condition);
+
 /**
  * Reads the log of the service that is down or keeps crashing.
- * @param {{ name: string, services: Service[], headline: { situation: string } }} instance
+ * @param {{ name: string, services: Service[], headline: { situation: string, next: { values?: Record<string, string> } } }} instance
  * @returns {Promise<Evidence | null>} null if no service fails, or if its log cannot be read
  */
 export async function readEvidence({ name, services, headline }) {
   // A service in a crash loop is running or starting most of the time.
   const crashing = headline.situation === "service-unsteady" ? services.filter((one) => one.endings > 0) : [];
-  const failing = services.find((one) => one.critical && ["DOWN", "FAILED"].includes(one.condition))
-    ?? crashing.sort((a, b) => b.endings - a.endings)[0];
-  if (!failing || !may("service.log")) {
+  const { service, on } = headline.next.values ?? {};
+  const down = services.filter(isFailing);
+  const failing = down.find((one) => one.name === service && one.node === on) ?? down.find((one) => one.critical)
+    ?? crashing.sort((a, b) => b.endings - a.endings)[0] ?? down.find((one) => one.mode);
+  return failing ? readExcerpt(name, failing) : null;
+}
+
+/**
+ * Reads the last lines of a service's log on one node.
+ * @param {string} name the instance
+ * @param {{ name: string, node: string }} failing
+ * @returns {Promise<Evidence | null>} null if the log cannot be read
+ */
+export async function readExcerpt(name, failing) {
+  if (!may("service.log")) {
     return null;
   }
   const path = `instances/${encodeURIComponent(name)}/services/${encodeURIComponent(failing.name)}/log`;

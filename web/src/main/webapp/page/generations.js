@@ -63,7 +63,7 @@ function lasts(name) {
 function headline(instance) {
   const first = instance.headline;
   return first && (first.gravity === "ALARM" || !instance.active)
-    ? banner({ severity: severity(instance), what: first.what, next: first.next }, null, h("p", {}, linkTo(instance.name)))
+    ? banner({ severity: severity(instance), what: first.what, next: first.next }, h("p", {}, linkTo(instance.name)))
     : aboutCopies(instance);
 }
 

@@ -6,6 +6,7 @@ import { h } from "./dom.js";
 import { retryButton } from "./loading.js";
 import { may } from "./me.js";
 import { sign } from "./parts.js";
+import { offer } from "./situation.js";
 import { clock, duration, millis, number, said, t } from "./text.js";
 
 // In an answer that is old nothing can be relied on: all else is paled.
@@ -15,8 +16,8 @@ export function stale({ staleSeconds }) {
     peerLinks(), retryButton());
 }
 
-// `found` is an entry of situation.js; `here` the node that answers.
-export function banner(found, here, ...more) {
+// `found` is an entry of situation.js.
+export function banner(found, ...more) {
   return h("section", { class: `banner ${found.severity}`, "data-key": "banner", role: "status" },
     sign(found.severity),
     h("div", {},
@@ -24,18 +25,18 @@ export function banner(found, here, ...more) {
       h("h2", {}, said(found.what)),
       found.why && found.severity !== "good" && h("p", {}, withCommands(said(found.why))),
       h("p", { class: "advice" }, withCommands(said(found.next))), more),
-    remedy(found, here));
+    remedy(found));
 }
 
 function since(found) {
   return found.since == null ? null : [" · ", t("page.since", { time: clock(found.since), span: duration(found.sinceMillis / 1000) })];
 }
 
-// What does the next step. Where a change came shortly before the trouble, that is to go back from it. A service can be
-// started only at the node that serves.
-function remedy({ remedy: kind, instance, next }, here) {
-  if (next.key === "next.changed" && may("configuration.change")) {
-    return h("a", { class: "button main", href: "configuration.html" }, t("configuration.former"));
+// The button for the next step. Where a change is the likely cause, that is the rollback.
+function remedy({ remedy: kind, instance, next }) {
+  if (next.key.startsWith("next.roll-back") && may("configuration.change")) {
+    return h("a", { class: "button main", href: `configuration.html?rollback=${encodeURIComponent(next.values.version)}` },
+      t("remedy.ROLLBACK", next.values));
   }
   if (next.key === "next.peer-is-off" && may("instance.accept-loss")) {
     return h("button", { type: "button", "data-do": "PEER_IS_OFF", "data-instance": instance.name }, t("peer-off.button", next.values));
@@ -43,11 +44,15 @@ function remedy({ remedy: kind, instance, next }, here) {
   if (next.key === "next.split-settled") {
     return h("a", { class: "button main", href: "splits.html" }, t("cluster.review-split"));
   }
-  const offered = kind && (kind !== "START_SERVICE" || instance.active === here);
-  return offered && h("button", {
+  if (!kind) {
+    return null;
+  }
+  const service = next.values?.service;
+  const node = kind === "START_SERVICE" ? next.values?.on ?? instance.active : offer(null, null, instance, kind).target;
+  return h("button", {
     type: "button", class: "main", "data-do": kind === "RELEASE" ? "release" : kind, "data-instance": instance.name,
-    "data-service": next.values?.service,
-  }, t(`action.${kind}`));
+    "data-service": service, "data-node": node,
+  }, t(`remedy.${kind}`, { instance: instance.name, service, node }));
 }
 
 // The way to an instance's own page.

@@ -6,15 +6,15 @@ import { watchCopies } from "./copying.js";
 import { morph } from "./dom.js";
 import { readEvidence } from "./evidence.js";
 import { openPage, pause, refused } from "./frame.js";
-import { hideWhatIsNotAllowed, may } from "./me.js";
+import { hideWhatIsNotAllowed } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { follow } from "./moving.js";
 import { page } from "./sections.js";
+import { followLogs } from "./servicelog.js";
 import { watchSetAside } from "./setaside.js";
 import { newModel, watchEvents, watchNode } from "./watch.js";
 
 const EVENTS_SHOWN = 10;
-const MOST_LOG = 100000;
 const $ = (id) => document.getElementById(id);
 const name = new URLSearchParams(location.search).get("name") ?? "";
 const path = `instances/${encodeURIComponent(name)}`;
@@ -28,13 +28,8 @@ const fresh = () => newModel({
 const model = fresh();
 
 function draw() {
-  const log = $("log");
-  const atEnd = !log || log.scrollTop + log.clientHeight >= log.scrollHeight - 20;
   morph($("all"), page(model));
   hideWhatIsNotAllowed($("all"));
-  if (atEnd && $("log")) {
-    $("log").scrollTop = $("log").scrollHeight;
-  }
   $("name").textContent = name;
   document.title = `${name} – Understudy`;
 }
@@ -82,33 +77,6 @@ async function watchReasons() {
   }
 }
 
-async function watchLog() {
-  for (;;) {
-    const log = model.log;
-    if (log && isSignedIn()) {
-      try {
-        const where = log.next === null ? "lines=200" : `from=${log.next}`;
-        const tail = await ask(`${path}/services/${encodeURIComponent(log.service)}/log?${where}&node=${log.node}`);
-        Object.assign(log, { next: tail.next, text: (log.text + tail.text).slice(-MOST_LOG), problem: null });
-      } catch (failed) {
-        log.problem = refused(failed);
-      }
-      if (model.log === log) {
-        draw();
-      }
-    }
-    await pause(1000);
-  }
-}
-
-document.addEventListener("click", (event) => {
-  const { log: service, node } = event.target.closest("button[data-log]")?.dataset ?? {};
-  if (service !== undefined) {
-    model.log = service && may("service.log") ? { service, node, text: "", next: null, problem: null } : null;
-    draw();
-  }
-});
-
 async function begin() {
   leaveTroubleToPage();
   await openPage({ entered: () => {}, left: () => Object.assign(model, fresh()), draw });
@@ -117,7 +85,7 @@ async function begin() {
   watchEvents({ model, filter: `instance=${encodeURIComponent(name)}`, most: EVENTS_SHOWN, draw });
   watchCopies({ model, ask, draw });
   watchReasons();
-  watchLog();
+  followLogs(model, draw);
   watchSetAside(model, draw);
 }
 

@@ -66,7 +66,7 @@ function counts(all) {
 function matter(view, found, evidence) {
   const { name } = found.instance;
   return h("article", { class: "matter", "data-key": name, "aria-label": name },
-    banner(found, view.node, found.severity !== "good" && evidenceLines(evidence), h("p", {}, linkTo(name))),
+    banner(found, found.severity !== "good" && evidenceLines(evidence), h("p", {}, linkTo(name))),
     h("div", { class: "card" }, drawing(view, found.instance)));
 }
 

@@ -41,7 +41,7 @@ export function page(model) {
     elsewhere && h("p", { class: "elsewhere alarm", role: "status" }, sign("alarm"), h("span", {}, said(elsewhere.what)),
       linkTo(elsewhere.instance)),
     operation(model),
-    banner(found, view.node, evidenceLines(evidence)),
+    banner(found, evidenceLines(evidence)),
     instance.hold && held(instance.hold),
     h("section", { class: "card", "data-key": "pair" }, drawing(view, instance, group.states), advice(group, instance)),
     move && steps(move),

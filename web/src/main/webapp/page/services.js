@@ -1,17 +1,18 @@
-// The services and databases of an instance: how each stands, and what can be done to it at the node that is asked.
+// The services and databases of an instance: how each stands, and what can be done to it on either node.
 
 import { directorySeverity, directoryTable } from "./directories.js";
 import { h } from "./dom.js";
-import { may } from "./me.js";
 import { badge, cell, head, sign } from "./parts.js";
-import { bytes, clock, duration, message, millis, number, t, word } from "./text.js";
+import { serviceButtons, serviceFigures } from "./servicecontrols.js";
+import { logPanel } from "./servicelog.js";
+import { bytes, duration, message, number, t, word } from "./text.js";
 
 const SERVICE = { RUNNING: "good", STARTING: "busy", STOPPED: "quiet" };
 const DATABASE = { PRIMARY: "good", STANDBY: "good", RESYNCING: "busy", STOPPED: "quiet" };
 const grave = ({ severity }) => ["alarm", "warn"].includes(severity);
 
 // Where all is well, one line that unfolds.
-export function servicesCard({ log, view }, instance) {
+export function servicesCard({ log }, instance) {
   const services = (instance.services ?? []).map((one) =>
     ({ ...one, severity: one.byHand ? "warn" : SERVICE[one.condition] ?? "alarm" }))
     // What a standby does not run need not be said, unless its failure there caused the last move.
@@ -25,10 +26,9 @@ export function servicesCard({ log, view }, instance) {
   }
   const bad = all.filter(grave);
   const contents = [
-    services.length > 0 && table(services.sort((a, b) => grave(b) - grave(a)), view, instance),
+    services.length > 0 && table(services.sort((a, b) => grave(b) - grave(a)), instance),
     databases.length > 0 && databaseTable(databases),
     directories.length > 0 && directoryTable(directories),
-    elsewhere(view, instance),
     log && logPanel(log),
   ];
   const title = h("h2", {}, t("services.and-data"));
@@ -37,7 +37,7 @@ export function servicesCard({ log, view }, instance) {
       t("services.well", { services: number(services.length), databases: number(databases.length) })), contents);
 }
 
-function table(services, view, instance) {
+function table(services, instance) {
   return h("table", {},
     h("caption", {}, t("services.title")),
     head("services.name", "services.node", "services.condition", "services.use", "services.do"),
@@ -49,34 +49,8 @@ function table(services, view, instance) {
         service.restarts > 0 && [" ", h("small", {}, t("services.restarts", { count: number(service.restarts) }))],
         service.problem && !service.byHand && h("p", { class: "problem" }, message(service)),
         service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", message(service, "lastEnding"))),
-      cell("services.use", h("small", {}, use(service).join(" · ") || "–")),
-      cell("services.do", buttons(service, view, instance))))));
-}
-
-function buttons({ byHand, condition, mode, name, node }, view, instance) {
-  const button = (act, text) => h("button", {
-    type: "button", class: "small", "data-do": `${act}_SERVICE`, "data-instance": instance.name, "data-service": name,
-  }, text);
-  const here = node === view.node;
-  const acts = here && instance.active === node && mode && may("service.run");
-  return h("div", { class: "buttons" },
-    acts && (condition === "STOPPED" || byHand ? button("START", t("services.start"))
-      : [button("RESTART", t("services.restart")), button("STOP", t("services.stop"))]),
-    mode && may("service.log") && h("button", { type: "button", class: "small", "data-log": name, "data-node": node }, t("services.log")));
-}
-
-// How a service is started, since when it runs, what it uses; of a volume how full and how fast it is.
-function use(service) {
-  const { started, cpuPercent, memoryBytes, usedPercent, latencyMillis } = service.use ?? {};
-  return [
-    started && t("services.started", { time: clock(started) }),
-    service.pid != null && t("services.pid", { pid: service.pid }),
-    cpuPercent != null && t("services.cpu", { percent: number(cpuPercent, 1) }),
-    memoryBytes != null && t("services.memory", { bytes: bytes(memoryBytes) }),
-    usedPercent != null && t("services.used", { percent: number(usedPercent) }),
-    latencyMillis != null && t("services.latency", { time: millis(latencyMillis) }),
-    service.mode && word("mode", service.mode),
-  ].filter(Boolean);
+      cell("services.use", h("small", {}, serviceFigures(service) || "–")),
+      cell("services.do", h("div", { class: "buttons" }, serviceButtons(service, instance)))))));
 }
 
 function databaseTable(databases) {
@@ -107,24 +81,4 @@ function progress(database) {
   }
   return [database.lagBytes === 0 ? t("databases.no-lag") : bytes(database.lagBytes), " ",
     database.position && h("small", {}, database.position)];
-}
-
-// A node starts and stops its own services only.
-function elsewhere(view, instance) {
-  const other = view.members.find((one) => one.name === instance.active && one.name !== view.node);
-  if (!other) {
-    return null;
-  }
-  const host = other.address.includes(":") ? `[${other.address}]` : other.address;
-  const page = `${location.protocol}//${host}${location.port && `:${location.port}`}${location.pathname}${location.search}`;
-  return h("p", {}, t("services.elsewhere", { node: other.name }), " ",
-    h("a", { href: page }, t("copies.open", { active: other.name, address: other.address })));
-}
-
-function logPanel({ node, problem, service, text }) {
-  return h("section", { class: "tail", "data-key": `log-${service}@${node}` },
-    h("header", {}, h("h3", {}, t("services.log-on", { service, node })),
-      h("button", { type: "button", class: "small", "data-log": "" }, t("action.close"))),
-    problem && h("p", { class: "problem" }, problem),
-    h("pre", { id: "log", tabindex: 0, role: "group", "aria-label": t("services.log-of", { service }) }, text || t("services.no-log")));
 }

@@ -8,6 +8,7 @@
  * @property {boolean} enabled
  * @property {boolean} managed false if the service runs from a properties file
  * @property {string | null} instance
+ * @property {string | null} process its name among the services of that instance
  * @property {string[]} addresses
  * @property {boolean} addressRequired
  * @property {string[]} instances

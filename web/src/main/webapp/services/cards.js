@@ -7,7 +7,10 @@ import { may } from "../page/me.js";
 import { badge, fact } from "../page/parts.js";
 import { t } from "../page/text.js";
 
-/** @import { Change, Service } from "./api.js" */
+/**
+ * @import { Change, Service } from "./api.js"
+ * @import { Processes } from "./processes.js"
+ */
 
 /** @type {Record<string, string>} */
 export const TONES = { DISABLED: "quiet", STARTING: "busy", STOPPING: "busy", RUNNING: "good", FAILED: "alarm", UNREACHABLE: "warn" };
@@ -36,15 +39,20 @@ export function changeList({ changes, warnings }) {
 /** @param {string[]} warnings */
 export const warningNotes = (warnings) => warnings.map((line) => h("p", { class: "note warn" }, line));
 
-/** @param {Service} service */
-function details({ instance, addresses, certificateExpires, nodes, managed }) {
+/**
+ * @param {Service} service
+ * @param {Processes} processes
+ */
+function details(service, processes) {
+  const { instance, addresses, certificateExpires, nodes, managed } = service;
   return [
     h("dl", {},
       instance && fact("pairing.instance", linkTo(instance, instance)),
       addresses.length > 0 && fact("pairing.address", addresses.join(", ")),
       certificateExpires && fact("builtin.certificate-expires", day(certificateExpires))),
     h("ul", { class: "rows" }, nodes.map(({ node, state, detail }) =>
-      h("li", { "data-key": node }, mark(TONES[state], t(`builtin.node-${state}`, { node })), detail && h("p", { class: "label" }, detail)))),
+      h("li", { "data-key": node }, mark(TONES[state], t(`builtin.node-${state}`, { node })), detail && h("p", { class: "label" }, detail),
+        processes.render(service, node)))),
     !managed && h("p", { class: "label" }, t("builtin.unmanaged")),
   ];
 }
@@ -62,12 +70,15 @@ function actions({ name, enabled, managed, authority }) {
   ];
 }
 
-/** @param {Service[]} services */
-export function serviceCards(services) {
+/**
+ * @param {Service[]} services
+ * @param {Processes} processes
+ */
+export function serviceCards(services, processes) {
   return h("div", { class: "service-cards", "data-key": "services" }, services.map((service) =>
     h("section", { class: "card", id: `service-${service.name}`, "data-key": service.name, "aria-label": titleOf(service.name) },
       h("h2", {}, titleOf(service.name), " ", badge(TONES[service.state], t(`builtin.state-${service.state}`))),
       h("p", { class: "label" }, t(`builtin.about-${service.name}`)),
-      service.enabled && details(service),
+      service.enabled && details(service, processes),
       h("p", { class: "actions" }, actions(service)))));
 }

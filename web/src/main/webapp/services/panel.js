@@ -11,6 +11,7 @@ import { t } from "../page/text.js";
 import { pathOf } from "./api.js";
 import { changeList, serviceCards, titleOf } from "./cards.js";
 import { EnableForm } from "./enable.js";
+import { Processes } from "./processes.js";
 import { Progress } from "./progress.js";
 import { SettingsForm } from "./settings.js";
 
@@ -28,10 +29,12 @@ export class ServicesPanel {
   /** @type {{ silent: string | null, problem: string | null, notice: string | null }} */
   #notes = { silent: null, problem: null, notice: null };
   #language = "";
+  #processes;
 
   /** @param {() => void} draw redraws the page */
   constructor(draw) {
     this.draw = draw;
+    this.#processes = new Processes(draw, (failure) => this.#attempt(() => failure ? Promise.reject(failure) : this.refresh()));
     onEdit("service-form", (control) => {
       this.#form?.edit(control);
       draw();
@@ -62,6 +65,7 @@ export class ServicesPanel {
     try {
       if (this.#view === null) {
         this.#services = await request("GET", "services");
+        await this.#processes.refresh(this.#services ?? []);
       } else if (this.#form && this.#language !== document.documentElement.lang) {
         await this.#translate(this.#form);
       }
@@ -95,6 +99,7 @@ export class ServicesPanel {
   /** Forgets everything, unsaved secrets included. */
   reset() {
     this.#services = null;
+    this.#processes.log = null;
     this.#view = null;
     this.#notes = { silent: null, problem: null, notice: null };
     document.getElementById("service-form")?.remove();
@@ -185,7 +190,7 @@ export class ServicesPanel {
     const { silent, notice } = this.#notes;
     return [
       h("div", { class: "notes", role: "status", "data-key": "service-notes" }, complaints(this.#notes), notice && h("p", { class: "note good" }, notice)),
-      this.#view?.render() ?? (this.#services ? serviceCards(this.#services) : !silent && loading()),
+      this.#view?.render() ?? (this.#services ? serviceCards(this.#services, this.#processes) : !silent && loading()),
     ];
   }
 }

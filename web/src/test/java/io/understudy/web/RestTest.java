@@ -454,6 +454,11 @@ class RestTest {
                 server.post("/instances/nms/services/web/stop?confirm=true", "{}").statusCode());
         assertTrue(server.node.emergencies.get(0).contains("service=web, action=START"));
         assertTrue(server.node.emergencies.get(1).contains("action=STOP, confirmed=true"));
+        String restart = "/instances/nms/services/web/restart?node=";
+        assertEquals(
+                "beta",
+                JSON.readTree(server.post(restart + "beta", "{}").body()).get("node").asText());
+        assertEquals(400, server.post(restart + "a%20b", "{}").statusCode());
         HttpResponse<String> log = server.get("/instances/nms/services/web/log?lines=3");
         assertEquals("3 lines from -1\n", JSON.readTree(log.body()).get("text").asText());
         log = server.get("/instances/nms/services/web/log?node=beta");

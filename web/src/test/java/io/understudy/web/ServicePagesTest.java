@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.ejb.services.ServiceType;
 import io.understudy.ejb.services.ServiceView.ServiceState;
 import io.understudy.web.browser.Browser;
+import io.understudy.web.node.Pair;
 import io.understudy.web.services.FakeServices;
 import java.nio.file.Path;
 import java.util.List;
@@ -145,6 +146,42 @@ class ServicePagesTest {
         services.onBeta(ServiceState.RUNNING, "");
         browser.click("[data-builtin=retest]");
         user.sees("#service-result", "passed the test");
+    }
+
+    @Test
+    void theOtherNodesProcessHasFiguresLogAndButtons() throws Exception {
+        services.start(ServiceType.RADIUS);
+        services.onBeta(ServiceState.FAILED, "the port is in use");
+        String radius =
+                """
+                "services": [
+                  {"name": "radius", "node": "alpha", "condition": "RUNNING", "mode": "AUTOMATIC", "pid": 7,
+                   "use": {"started": "2026-11-20T09:00:00Z", "cpuPercent": 1.5, "memoryBytes": 90000000}},
+                  {"name": "radius", "node": "beta", "condition": "FAILED", "mode": "AUTOMATIC"},
+                """;
+        console.server().node.groups =
+                Pair.group(
+                        Pair.instance("radius", "alpha", "GOOD", "normal")
+                                .replace("\"services\": [", radius));
+        user.visit("services.html");
+        user.sees("#service-radius [data-key=alpha]", "CPU 1.5 %");
+        user.sees("#service-radius [data-key=beta] pre", "3 lines");
+        browser.click("[data-log=radius][data-node=beta]");
+        user.sees(".tail h3", "Log of radius on beta");
+        user.sees("#log", "200 lines");
+        browser.look("services-processes");
+
+        browser.click("[data-do=RESTART_SERVICE][data-node=beta]");
+        user.sees("#ask", "beta is the standby");
+        List<String> requests = console.server().node.emergencies;
+        assertEquals(List.of(), requests);
+        user.confirm();
+        for (int i = 0; i < 200 && requests.isEmpty(); i++) {
+            Browser.pause();
+        }
+        assertTrue(requests.toString().matches(".*RESTART.*beta.*"), requests::toString);
+        browser.click("[data-do=STOP_SERVICE][data-node=alpha]");
+        user.sees("#ask", "the clients of radius are not served");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.List;
  * @param redundant whether the standby could take its instance over now
  * @param authority whether a CA was created for it
  * @param certificateExpires of its server certificate, in ISO 8601; null without one
+ * @param process its name among the services of its instance; null while it is disabled
  */
 public record ServiceView(
         String name,
@@ -27,7 +28,8 @@ public record ServiceView(
         List<ServiceNode> nodes,
         boolean redundant,
         boolean authority,
-        String certificateExpires) {
+        String certificateExpires,
+        String process) {
 
     /** The state of a service, or of its process on one node. */
     public enum ServiceState {

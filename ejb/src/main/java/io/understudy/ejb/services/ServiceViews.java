@@ -75,7 +75,8 @@ final class ServiceViews {
                 ServiceCertificates.expiry(type, service)
                         .filter(end -> managed)
                         .map(Instant::toString)
-                        .orElse(null));
+                        .orElse(null),
+                deployment.map(found -> found.service().name()).orElse(null));
     }
 
     private static boolean isStarting(List<ClusterView.Instance> instances) {
@@ -142,7 +143,8 @@ final class ServiceViews {
                     Phrase.of(
                             "services.stopped-by-hand",
                             deployment.instance().name(),
-                            deployment.service().name()));
+                            deployment.service().name(),
+                            name));
         }
         if (deployment.managed() && !stored.of(type).settings().containsKey(type.keySetting())) {
             return node(name, ServiceState.FAILED, Phrase.of("services.no-settings", type.id()));

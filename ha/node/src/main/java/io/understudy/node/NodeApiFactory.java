@@ -13,6 +13,7 @@ import io.understudy.node.operate.Departures;
 import io.understudy.node.operate.Emergencies;
 import io.understudy.node.operate.GroupChanges;
 import io.understudy.node.operate.PeerOffOrders;
+import io.understudy.node.operate.ServiceForwarder;
 import io.understudy.node.operate.ServiceRequests;
 import io.understudy.node.pairing.HostDesk;
 import io.understudy.node.pairing.Invitations;
@@ -43,6 +44,16 @@ record NodeApiFactory(
         GroupChanges groups = new GroupChanges(node, configurations, versions, views, events);
         ServiceLogs logs =
                 new ServiceLogs(node.name(), context.data(), cluster.server(), cluster.client());
+        ServiceRequests services =
+                new ServiceRequests(
+                        node,
+                        logs,
+                        new ServiceForwarder(cluster.client()),
+                        views,
+                        recovery.recoveries(),
+                        events,
+                        groups);
+        ServiceForwarder.listen(cluster.server(), services::executeHere);
         return new Node(
                 views,
                 status.alarms().exchange(),
@@ -57,7 +68,7 @@ record NodeApiFactory(
                         peering::node, configurations, views, groups, peering.removals(), events),
                 witnesses,
                 recovery.requests(),
-                new ServiceRequests(node, logs, views, recovery.recoveries(), events, groups),
+                services,
                 recovery.maintenance(),
                 new Emergencies(
                         node,

@@ -15,7 +15,6 @@ import io.understudy.cli.act.ReadmitCommand;
 import io.understudy.cli.act.ReleaseCommand;
 import io.understudy.cli.act.RemoveCommand;
 import io.understudy.cli.act.ServiceActCommand;
-import io.understudy.cli.act.ServiceStopCommand;
 import io.understudy.cli.act.SetAsideDropCommand;
 import io.understudy.cli.act.SetAsideListCommand;
 import io.understudy.cli.act.StoreResetCommand;
@@ -102,7 +101,7 @@ public final class Main {
         return commandLine(arguments, console).execute(arguments);
     }
 
-    private static CommandLine commandLine(String[] arguments, Console console) {
+    static CommandLine commandLine(String[] arguments, Console console) {
         CommandLine line = commandsFor(arguments.length > 0 ? arguments[0] : "", console);
         line.setResourceBundle(console.messages().bundle());
         line.setOut(writer(console.out()));
@@ -212,9 +211,9 @@ public final class Main {
     private static CommandLine serviceCommands(Console console) {
         CommandLine services = new CommandLine(new CommandGroup());
         services.addSubcommand("start", new ServiceActCommand(console, "start", "RUNNING"));
-        services.addSubcommand(new ServiceStopCommand(console));
+        services.addSubcommand("stop", new ServiceActCommand(console, "stop", "STOPPED"));
         services.addSubcommand("restart", new ServiceActCommand(console, "restart", "RUNNING"));
-        return services;
+        return services.addSubcommand(new LogCommand(console));
     }
 
     /** Returns a command that is kept for old scripts: it works, but no help lists it. */

@@ -27,12 +27,15 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
-/** A single service of an instance on this node. */
+/** A single service of an instance, on either of its nodes. */
 @Path("instances/{name}/services/{service}")
 @RequestScoped
 public class ServiceResource {
 
     private static final int MOST_LINES = 1000;
+    private static final String WHERE =
+            "Acts on `node`. The default is the active node, or the asked node for a service"
+                    + " that runs on both.";
 
     @Inject private NodeSource source;
 
@@ -41,26 +44,28 @@ public class ServiceResource {
      *
      * @param service on which
      * @param action start, stop or restart
+     * @param node the node that acts
      */
-    public record Begun(String service, String action) {}
+    public record Begun(String service, String action, String node) {}
 
     /** Begins to start it; its condition in the cluster's state tells how it gets on. */
     @POST
     @Path("start")
     @Produces(MediaType.APPLICATION_JSON)
     @Needs("service.run")
-    @Operation(summary = "Start a service on the active node")
+    @Operation(summary = "Start a service", description = WHERE)
     @APIResponse(
             responseCode = "202",
             description = "Started",
             content = @Content(schema = @Schema(implementation = Begun.class)))
-    @APIResponse(responseCode = "409", description = "This node does not serve the instance")
+    @APIResponse(responseCode = "409", description = "That node does not run the service")
     public Response start(
             @PathParam("name") String name,
             @PathParam("service") String service,
+            @QueryParam("node") String node,
             @Context SecurityContext caller)
             throws RefusedException {
-        return act(name, service, ServiceRequest.Action.START, false, caller);
+        return act(name, service, node, ServiceRequest.Action.START, false, caller);
     }
 
     /** Begins to stop it; it stays stopped until it is started by hand or its instance anew. */
@@ -72,21 +77,23 @@ public class ServiceResource {
             summary = "Stop a service",
             description =
                     "Counts as planned downtime unless configured otherwise. A stop"
-                            + " that would move the instance needs `confirm=true`.")
+                            + " that would move the instance needs `confirm=true`. "
+                            + WHERE)
     @APIResponse(
             responseCode = "202",
             description = "Started",
             content = @Content(schema = @Schema(implementation = Begun.class)))
     @APIResponse(
             responseCode = "409",
-            description = "Not served here, or it would move the instance and confirm is not set")
+            description = "Not run there, or it would move the instance and confirm is not set")
     public Response stop(
             @PathParam("name") String name,
             @PathParam("service") String service,
             @QueryParam("confirm") @DefaultValue("false") boolean confirm,
+            @QueryParam("node") String node,
             @Context SecurityContext caller)
             throws RefusedException {
-        return act(name, service, ServiceRequest.Action.STOP, confirm, caller);
+        return act(name, service, node, ServiceRequest.Action.STOP, confirm, caller);
     }
 
     /** Begins to stop it and start it as it is configured now, which is no failure. */
@@ -94,37 +101,41 @@ public class ServiceResource {
     @Path("restart")
     @Produces(MediaType.APPLICATION_JSON)
     @Needs("service.run")
-    @Operation(summary = "Restart a service with its current configuration")
+    @Operation(summary = "Restart a service with its current configuration", description = WHERE)
     @APIResponse(
             responseCode = "202",
             description = "Started",
             content = @Content(schema = @Schema(implementation = Begun.class)))
-    @APIResponse(responseCode = "409", description = "This node does not serve the instance")
+    @APIResponse(responseCode = "409", description = "That node does not run the service")
     public Response restart(
             @PathParam("name") String name,
             @PathParam("service") String service,
+            @QueryParam("node") String node,
             @Context SecurityContext caller)
             throws RefusedException {
-        return act(name, service, ServiceRequest.Action.RESTART, false, caller);
+        return act(name, service, node, ServiceRequest.Action.RESTART, false, caller);
     }
 
     private Response act(
             String name,
             String service,
+            String node,
             ServiceRequest.Action action,
             boolean confirm,
             SecurityContext caller)
             throws RefusedException {
-        source.node()
-                .services()
-                .service(
-                        new ServiceRequest(
-                                source.instance(name),
-                                service,
-                                action,
-                                confirm,
-                                caller.getUserPrincipal().getName()));
-        return Response.accepted(new Begun(service, action.word())).build();
+        NodeName acting =
+                source.node()
+                        .services()
+                        .service(
+                                new ServiceRequest(
+                                        source.instance(name),
+                                        service,
+                                        action,
+                                        confirm,
+                                        caller.getUserPrincipal().getName(),
+                                        nodeName(node)));
+        return Response.accepted(new Begun(service, action.word(), acting.value())).build();
     }
 
     /** Answers with the end of its log, or with what came after an offset. */
@@ -136,7 +147,8 @@ public class ServiceResource {
             summary = "Get the end of a service's log, at most 64 KiB",
             description =
                     "Reads on `node`, else where the service failed, else where it"
-                            + " runs. Pass `next` as `from` to get what was added since.")
+                            + " runs. Pass `next` as `from` to get what was added since."
+                            + " The service `database:NAME` is the log of that database.")
     @APIResponse(responseCode = "200", description = "Whole lines, and where to read on")
     public ServiceLogView log(
             @PathParam("name") String name,
@@ -148,10 +160,15 @@ public class ServiceResource {
         if (lines < 1 || lines > MOST_LINES) {
             throw Malformed.value("lines", lines, Phrase.of("write-whole", 1, MOST_LINES));
         }
+        return source.node()
+                .services()
+                .serviceLog(source.instance(name), service, nodeName(node), lines, from);
+    }
+
+    private static Optional<NodeName> nodeName(String node) throws RefusedException {
         if (node != null && !NodeName.isValid(node)) {
             throw Malformed.value("node", node, Phrase.of("name-one-clustermembers"));
         }
-        Optional<NodeName> on = Optional.ofNullable(node).map(NodeName::of);
-        return source.node().services().serviceLog(source.instance(name), service, on, lines, from);
+        return Optional.ofNullable(node).map(NodeName::of);
     }
 }

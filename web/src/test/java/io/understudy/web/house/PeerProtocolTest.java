@@ -105,7 +105,8 @@ class PeerProtocolTest {
                                 "stream /pairing/inventory",
                                 "stream /configuration-history",
                                 "stream /content-check/rows",
-                                "stream /content-check/start")),
+                                "stream /content-check/start",
+                                "stream /service/act")),
                 newer,
                 "Callers of a new endpoint must cope with a peer that does not know it; then list it here.");
     }

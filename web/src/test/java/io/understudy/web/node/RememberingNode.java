@@ -576,11 +576,12 @@ public final class RememberingNode
     }
 
     @Override
-    public void service(ServiceRequest command) throws RefusedException {
+    public NodeName service(ServiceRequest command) throws RefusedException {
         if (refusal != null) {
             throw refusal;
         }
         emergencies.add(command.toString());
+        return command.node().orElse(NodeName.of("alpha"));
     }
 
     @Override

@@ -108,7 +108,8 @@ public final class FakeServices implements ServiceManagement {
                 on ? List.of(running("alpha"), beta) : List.of(),
                 on,
                 on,
-                on ? "2027-02-02T00:00:00Z" : null);
+                on ? "2027-02-02T00:00:00Z" : null,
+                type.id());
     }
 
     @Override

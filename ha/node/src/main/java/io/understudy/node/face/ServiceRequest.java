@@ -1,7 +1,9 @@
 package io.understudy.node.face;
 
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What an operator asks of one service.
@@ -11,9 +13,15 @@ import java.util.Locale;
  * @param action what is to be done with it
  * @param confirmed the operator knows that this may move the instance
  * @param by who asked, for the event log
+ * @param node where; empty: the active node, or the asked one for a service that runs on both
  */
 public record ServiceRequest(
-        InstanceName instance, String service, Action action, boolean confirmed, String by) {
+        InstanceName instance,
+        String service,
+        Action action,
+        boolean confirmed,
+        String by,
+        Optional<NodeName> node) {
 
     /** The actions on a service by hand. */
     public enum Action {

@@ -11,10 +11,11 @@ public interface Services {
      * Begins to start or stop one service by hand and returns at once; the service's condition in
      * {@link Status#view} tells how it gets on.
      *
-     * @throws RefusedException if this node does not serve the instance, or the stop would move it
-     *     and is not confirmed; nothing was done
+     * @return the node that acts
+     * @throws RefusedException if that node does not run the service, or the stop would move it and
+     *     is not confirmed; nothing was done
      */
-    void service(ServiceRequest command) throws RefusedException;
+    NodeName service(ServiceRequest command) throws RefusedException;
 
     /**
      * Returns a piece of a service's log, at most 64 KiB.

@@ -203,7 +203,9 @@ public final class InstanceParts implements AutoCloseable {
         List<String> waiting = new ArrayList<>(services.waiting());
         waiting.addAll(onBoth.waiting());
         for (String service : waiting) {
-            String command = "understudy service restart " + settings.instance() + " " + service;
+            String command =
+                    "understudy service restart %s %s --node %s"
+                            .formatted(settings.instance(), service, node);
             all.add(new ClusterView.Waiting(node, "SERVICE", service, command));
         }
         // The standby's copy was started anew for it, and is ready.

@@ -8,7 +8,6 @@ import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Phase;
-import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.LogSource;
 import io.understudy.host.volume.VolumeWatch;
 import io.understudy.node.face.ErrorCode;
@@ -21,6 +20,7 @@ import io.understudy.node.face.Status;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.node.service.ServiceLog;
 import io.understudy.node.service.ServiceLogs;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.text.Phrase;
@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 public record ServiceRequests(
         NodeConfiguration node,
         ServiceLogs logs,
+        ServiceForwarder forwarder,
         Status status,
         Recoveries recoveries,
         Happenings happenings,
@@ -41,7 +42,27 @@ public record ServiceRequests(
     private static final System.Logger LOG = System.getLogger(ServiceRequests.class.getName());
 
     @Override
-    public void service(ServiceRequest command) throws RefusedException {
+    public NodeName service(ServiceRequest command) throws RefusedException {
+        InstanceLoop loop = loop(command.instance());
+        ServiceConfiguration service = service(loop, command.service());
+        NodeName target = command.node().orElseGet(() -> defaultNode(loop, service));
+        if (target.equals(node.name())) {
+            executeHere(command);
+        } else {
+            requireNodeOf(command.instance(), target);
+            forwarder.send(target, command);
+        }
+        return target;
+    }
+
+    private NodeName defaultNode(InstanceLoop loop, ServiceConfiguration service) {
+        return service.runs() == RunsOn.BOTH || loop.situation().phase() == Phase.ACTIVE
+                ? node.name()
+                : loop.situation().lease().holder().orElse(node.name());
+    }
+
+    /** Acts on this node's copy of the service. */
+    public void executeHere(ServiceRequest command) throws RefusedException {
         groups.requireChangeable(command.instance());
         InstanceLoop loop = loop(command.instance());
         ServiceConfiguration service = service(loop, command.service());
@@ -52,7 +73,15 @@ public record ServiceRequests(
                     loop.situation()
                             .lease()
                             .holder()
-                            .map(holder -> Phrase.of("say-to-holder", holder))
+                            .filter(holder -> !holder.equals(node.name()))
+                            .map(
+                                    holder ->
+                                            Phrase.of(
+                                                    "service.name-active-node",
+                                                    holder,
+                                                    command.action().word(),
+                                                    command.instance(),
+                                                    service.name()))
                             .orElse(Phrase.of("look-who-serves")));
         }
         if (VolumeWatch.isStanding(service) || !service.kind().isStarted()) {
@@ -110,21 +139,29 @@ public record ServiceRequests(
     public ServiceLogView serviceLog(
             InstanceName instance, String name, Optional<NodeName> on, int lines, long from)
             throws RefusedException {
-        ServiceConfiguration service = service(loop(instance), name);
-        ClusterView view = status.view();
+        InstanceLoop loop = loop(instance);
+        boolean database =
+                loop.parts().instance().databases().stream()
+                        .anyMatch(one -> name.equals(ServiceLog.DATABASE + one.name()));
+        String log = database ? name : service(loop, name).name();
         NodeName source =
-                on.orElseGet(() -> NodeName.of(LogSource.of(view, instance.value(), name)));
+                on.orElseGet(
+                        () -> NodeName.of(LogSource.of(status.view(), instance.value(), name)));
+        requireNodeOf(instance, source);
+        return logs.read(source, instance, log, lines, from);
+    }
+
+    private void requireNodeOf(InstanceName instance, NodeName named) throws RefusedException {
         List<String> nodes =
-                view.only(one -> one.name().equals(instance.value())).groups().stream()
+                status.view(instance).groups().stream()
                         .flatMap(group -> group.nodes().stream())
                         .toList();
-        if (!source.equals(node.name()) && !nodes.contains(source.value())) {
+        if (!named.equals(node.name()) && !nodes.contains(named.value())) {
             throw new RefusedException(
                     ErrorCode.NOT_FOUND,
-                    Phrase.of("log-other-node", instance, source),
+                    Phrase.of("log-other-node", instance, named),
                     Phrase.of("it-has", nodes));
         }
-        return logs.read(source, instance, service.name(), lines, from);
     }
 
     private InstanceLoop loop(InstanceName instance) throws RefusedException {

@@ -74,9 +74,17 @@ final class ReportMaker {
         this.renewedAt = started;
     }
 
-    private Map<InstanceName, ServiceRunner> runners() {
-        Map<InstanceName, ServiceRunner> all = new HashMap<>();
-        recoveries.loops().forEach((name, loop) -> all.put(name, loop.parts().runner()));
+    private Map<InstanceName, List<ServiceRunner>> runners() {
+        Map<InstanceName, List<ServiceRunner>> all = new HashMap<>();
+        recoveries
+                .loops()
+                .forEach(
+                        (name, loop) ->
+                                all.put(
+                                        name,
+                                        List.of(
+                                                loop.parts().runner(),
+                                                loop.parts().runnerOnBoth())));
         return all;
     }
 
@@ -197,7 +205,11 @@ final class ReportMaker {
                 f.restarts(),
                 f.pid().orElse(null),
                 f.problem().orElse(null),
-                parts.runner().service(f.name()).map(s -> s.mode().name()).orElse(null),
+                parts.runner()
+                        .service(f.name())
+                        .or(() -> parts.runnerOnBoth().service(f.name()))
+                        .map(s -> s.mode().name())
+                        .orElse(null),
                 stopped && f.byHand() && f.problem().isPresent(),
                 use(parts, f),
                 f.endings().map(Endings::worked).orElse(0),

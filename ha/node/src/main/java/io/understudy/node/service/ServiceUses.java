@@ -29,7 +29,7 @@ public final class ServiceUses {
 
     private final Executor workers;
     private final LongSupplier nanos;
-    private final Supplier<Map<InstanceName, ServiceRunner>> runners;
+    private final Supplier<Map<InstanceName, List<ServiceRunner>>> runners;
     private final Supplier<ProcessUse> look;
     private volatile Map<String, Use> last = Map.of();
     private long lookedAt;
@@ -58,14 +58,14 @@ public final class ServiceUses {
     public ServiceUses(
             Executor workers,
             LongSupplier nanos,
-            Supplier<Map<InstanceName, ServiceRunner>> runners) {
+            Supplier<Map<InstanceName, List<ServiceRunner>>> runners) {
         this(workers, nanos, runners, ProcessUse::look);
     }
 
     ServiceUses(
             Executor workers,
             LongSupplier nanos,
-            Supplier<Map<InstanceName, ServiceRunner>> runners,
+            Supplier<Map<InstanceName, List<ServiceRunner>>> runners,
             Supplier<ProcessUse> look) {
         this.workers = workers;
         this.nanos = nanos;
@@ -111,8 +111,10 @@ public final class ServiceUses {
             Map<String, Use> uses = new HashMap<>();
             Map<String, Seen> seen = new HashMap<>();
             Optional<ProcessUse> host = Optional.empty();
-            for (Map.Entry<InstanceName, ServiceRunner> runner : runners.get().entrySet()) {
-                for (SupervisedService one : runner.getValue().supervised()) {
+            for (Map.Entry<InstanceName, List<ServiceRunner>> runner : runners.get().entrySet()) {
+                List<SupervisedService> services =
+                        runner.getValue().stream().flatMap(r -> r.supervised().stream()).toList();
+                for (SupervisedService one : services) {
                     List<Long> processes = one.body().processes();
                     if (processes.isEmpty()) {
                         continue;

@@ -90,7 +90,7 @@ class ServiceUsesTest {
         return new ServiceUses(
                 Runnable::run,
                 time::get,
-                () -> Map.of(NMS, runner),
+                () -> Map.of(NMS, List.of(runner)),
                 () -> {
                     looks.incrementAndGet();
                     return ProcessUse.look();

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Option;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
  * {@code understudy service start}, {@code stop} and {@code restart}: one service by hand, and
  * waits until it is as it was asked to be.
  */
-public class ServiceActCommand extends RemoteCommand {
+public final class ServiceActCommand extends RemoteCommand {
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final Duration USUAL_WAIT = Duration.ofSeconds(60);
@@ -42,6 +43,12 @@ public class ServiceActCommand extends RemoteCommand {
     @Option(names = "--wait", paramLabel = "DURATION", descriptionKey = "wait")
     private String wait;
 
+    @Option(names = "--node", paramLabel = "NAME", descriptionKey = "service.node")
+    private String target;
+
+    @Option(names = "--yes")
+    private boolean yes;
+
     /**
      * @param action the last part of the address in REST, and of the text's key
      * @param wanted the condition in which it is done
@@ -52,22 +59,70 @@ public class ServiceActCommand extends RemoteCommand {
         this.wanted = wanted;
     }
 
-    /** Returns what follows the address in REST. */
-    String query() {
-        return "";
-    }
-
     @Override
-    public final Integer call() {
+    public Integer call() {
         Duration limit = waitLimit();
         NodeClient client = node.client(console);
+        ClusterView view = view(client);
+        requireForwarding(view);
+        if (console.terminal() && !yes && !action.equals("start")) {
+            confirmInterruption(view);
+        }
+        JsonNode answer = client.post(path(), Map.of());
+        String acting = answer.path("node").asText(view.node());
+        tell(answer, () -> console.say("service." + action + ".begun", service, instance, acting));
         // A service that runs already is restarted only when it is another process.
         Optional<ClusterView.Service> before =
-                action.equals("restart") ? seen(client) : Optional.empty();
-        String path = RestPath.ofService(instance, service) + "/" + action + query();
-        JsonNode answer = client.post(path, Map.of());
-        tell(answer, () -> console.say("service." + action + ".begun", service, instance));
-        return await(client, before, limit);
+                copyOn(view, acting).filter(s -> action.equals("restart") && isRunning(s));
+        return await(client, acting, before, limit);
+    }
+
+    private String path() {
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        if (action.equals("stop")) {
+            query.add("confirm=" + yes);
+        }
+        if (target != null) {
+            query.add("node=" + RestPath.encoded(target));
+        }
+        return RestPath.ofService(instance, service) + "/" + action + query;
+    }
+
+    /**
+     * A node of an earlier release ignores {@code --node}, and would act on its own copy of a
+     * service that runs on both nodes. Only such a node reports no start mode for that copy.
+     */
+    private void requireForwarding(ClusterView view) {
+        boolean old =
+                copyOn(view, view.node())
+                        .filter(s -> s.mode() == null && (s.pid() != null || s.byHand()))
+                        .isPresent();
+        if (old && target != null && !target.equals(view.node())) {
+            throw console.failure(ExitCode.FAILED, "service.old-node", view.node(), target);
+        }
+    }
+
+    /** Warns and asks if the command ends the process that serves the clients. */
+    private void confirmInterruption(ClusterView view) {
+        String active = instanceIn(view).map(ClusterView.Instance::active).orElse("");
+        boolean runsHere = copyOn(view, view.node()).filter(s -> s.pid() != null).isPresent();
+        String acting = Objects.requireNonNullElse(target, runsHere ? view.node() : active);
+        if (acting.equals(active)
+                && copyOn(view, active).filter(ServiceActCommand::isRunning).isPresent()) {
+            console.err()
+                    .println(
+                            console.messages()
+                                    .text(
+                                            "service." + action + ".warning",
+                                            service,
+                                            instance,
+                                            active));
+            new OperatorConsent(console).require(false, "service.interrupt");
+        }
+    }
+
+    private static boolean isRunning(ClusterView.Service copy) {
+        return "RUNNING".equals(copy.condition());
     }
 
     private Duration waitLimit() {
@@ -78,11 +133,15 @@ public class ServiceActCommand extends RemoteCommand {
         }
     }
 
-    private int await(NodeClient client, Optional<ClusterView.Service> before, Duration limit) {
+    private int await(
+            NodeClient client,
+            String acting,
+            Optional<ClusterView.Service> before,
+            Duration limit) {
         long began = System.nanoTime();
         boolean comparable = before.isEmpty() || before.get().pid() != null;
         while (comparable && System.nanoTime() - began < limit.toNanos()) {
-            Optional<ClusterView.Service> now = seen(client);
+            Optional<ClusterView.Service> now = seen(client, acting);
             String condition = now.map(ClusterView.Service::condition).orElse("");
             Duration took = Duration.ofNanos(System.nanoTime() - began);
             if (condition.equals(wanted) && !isSame(before, now)) {
@@ -100,7 +159,8 @@ public class ServiceActCommand extends RemoteCommand {
                         now.get().problem() == null
                                 ? condition
                                 : now.get().problem().in(console.messages().locale());
-                throw console.failure(ExitCode.FAILED, "service.failed", service, instance, why);
+                throw console.failure(
+                        ExitCode.FAILED, "service.failed", service, instance, why, acting);
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
@@ -112,19 +172,28 @@ public class ServiceActCommand extends RemoteCommand {
         return before.isPresent() && Objects.equals(before.get().pid(), now.get().pid());
     }
 
-    /**
-     * Returns the service on the node that was asked, which may be the standby for a service on
-     * both nodes; empty if it is not known at this moment.
-     */
-    private Optional<ClusterView.Service> seen(NodeClient client) {
+    private static ClusterView view(NodeClient client) {
+        return client.as(client.get("/api/v1/cluster"), ClusterView.class);
+    }
+
+    private Optional<ClusterView.Instance> instanceIn(ClusterView view) {
+        return view.groups().stream()
+                .flatMap(g -> g.instances().stream())
+                .filter(i -> i.name().equals(instance))
+                .findFirst();
+    }
+
+    private Optional<ClusterView.Service> copyOn(ClusterView view, String name) {
+        return instanceIn(view).stream()
+                .flatMap(i -> i.services().stream())
+                .filter(s -> s.name().equals(service) && s.node().equals(name))
+                .findFirst();
+    }
+
+    /** Returns the service on the acting node; empty if it is not known at this moment. */
+    private Optional<ClusterView.Service> seen(NodeClient client, String acting) {
         try {
-            ClusterView view = client.as(client.get("/api/v1/cluster"), ClusterView.class);
-            return view.groups().stream()
-                    .flatMap(g -> g.instances().stream())
-                    .filter(i -> i.name().equals(instance))
-                    .flatMap(i -> i.services().stream())
-                    .filter(s -> s.name().equals(service) && s.node().equals(view.node()))
-                    .findFirst();
+            return copyOn(view(client), acting);
         } catch (Failure e) {
             if (e.exitCode() == ExitCode.UNREACHABLE) {
                 return Optional.empty();

@@ -18,13 +18,13 @@ public final class LogCommand extends RemoteCommand {
     private static final int MOST = 1000;
     private static final long PAUSE_MILLIS = 500;
 
-    @Option(names = "--follow")
+    @Option(names = "--follow", descriptionKey = "understudy.log.follow")
     private boolean follow;
 
-    @Option(names = "--lines", paramLabel = "N")
+    @Option(names = "--lines", descriptionKey = "understudy.log.lines", paramLabel = "N")
     private Integer lines;
 
-    @Option(names = "--node", paramLabel = "NAME")
+    @Option(names = "--node", descriptionKey = "understudy.log.node", paramLabel = "NAME")
     private String source;
 
     @Parameters(index = "0", paramLabel = "INSTANCE", descriptionKey = "INSTANCE")

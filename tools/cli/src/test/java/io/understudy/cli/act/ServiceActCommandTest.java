@@ -1,14 +1,18 @@
 package io.understudy.cli.act;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.cli.Main;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.remote.FakeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +26,7 @@ class ServiceActCommandTest {
     private FakeNode node;
     private Terminal terminal;
     private String active = "alpha";
+    private String mode = "\"AUTOMATIC\"";
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
@@ -44,12 +49,12 @@ class ServiceActCommandTest {
     private void isSeen(String condition, int pid) {
         String service =
                 """
-                {"name": "web", "node": "%s", "condition": "%s", "pid": %d, "problem": "exit 1"}\
+                {"name": "web", "node": "%s", "condition": "%s", "pid": %d, "mode": %s, "problem": "exit 1"}\
                 """;
         String services =
-                service.formatted("beta", "RUNNING", 9)
+                service.formatted("beta", "RUNNING", 9, mode)
                         + ","
-                        + service.formatted("alpha", condition, pid);
+                        + service.formatted("alpha", condition, pid, mode);
         node.answers(
                 "GET /api/v1/cluster",
                 200,
@@ -107,6 +112,49 @@ class ServiceActCommandTest {
         isSeen("RUNNING", 5);
         isSeen("RUNNING", 6);
         assertEquals(ExitCode.DONE, run("restart", "--wait", "5s"), terminal.err());
+    }
+
+    @Test
+    void theNamedNodeIsAskedForAndWatched() {
+        isSeen("STOPPED", 0);
+        node.answers(
+                "POST /api/v1/instances/nms/services/web/start?node=beta",
+                202,
+                "{\"node\": \"beta\"}");
+        assertEquals(ExitCode.DONE, run("start", "--node", "beta", "--wait", "5s"), terminal.err());
+        assertTrue(terminal.out().contains("Starting web of nms on beta"), terminal.out());
+    }
+
+    @Test
+    void aNodeThatWouldStopItsOwnCopyInsteadIsNotAsked() {
+        mode = "null";
+        isSeen("RUNNING", 5);
+        assertEquals(ExitCode.FAILED, run("stop", "--node", "beta"));
+        assertEquals(List.of("GET /api/v1/cluster"), node.calls());
+    }
+
+    private int restartAtTerminal(String options) {
+        node.answers("POST /api/v1/instances/nms/services/web/restart", 202, "{}");
+        Console plain = terminal.console();
+        return Main.run(
+                ("service restart nms web --wait 0s" + options).split(" "),
+                new Console(plain.out(), plain.err(), plain.messages(), plain.environment(), true));
+    }
+
+    @Test
+    void atATerminalARestartOnTheActiveNodeNeedsConsent() {
+        isSeen("RUNNING", 5);
+        assertNotEquals(ExitCode.DONE, restartAtTerminal(""));
+        assertTrue(terminal.err().contains("A restart interrupts them"), terminal.err());
+        assertEquals(List.of("GET /api/v1/cluster"), node.calls());
+        assertEquals(ExitCode.DONE, restartAtTerminal(" --yes"), terminal.err());
+    }
+
+    @Test
+    void aRestartOnTheStandbyNeedsNoConsent() {
+        active = "beta";
+        isSeen("RUNNING", 5);
+        assertEquals(ExitCode.DONE, restartAtTerminal(""), terminal.err());
     }
 
     @Test
