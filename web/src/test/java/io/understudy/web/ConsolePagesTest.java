@@ -155,7 +155,7 @@ class ConsolePagesTest {
     void headlineShowsTheLogOfACrashLoopAndThePeerOfASilentNode() throws Exception {
         String next =
                 """
-                "next.service-down", "values": {"instance": "nms", "service": "desk"}
+                "next.fix-service", "values": {"on": "alpha", "instance": "nms", "service": "desk"}
                 """;
         server.node.members = Pair.members("HEARD");
         server.node.groups =
@@ -168,7 +168,7 @@ class ConsolePagesTest {
                                 .replace("\"advice.normal\"", next));
         user.visit("index.html");
         user.sees(".banner pre", "3 lines");
-        user.sees(".banner .command", "understudy log nms desk");
+        user.sees(".banner .command", "understudy log nms desk --node alpha");
         assertEquals(0, user.count(".trouble"));
         browser.look("crash-loop");
         server.node.failure = new IllegalStateException("of this test");

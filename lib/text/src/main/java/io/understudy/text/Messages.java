@@ -126,7 +126,9 @@ public final class Messages {
                         textOr("action." + value, textOr("copy-kind." + value, value.toString())));
         // A sentence that ends with what was left empty ends before it.
         String said = UNSAID.matcher(text("event." + code, values)).replaceFirst("");
-        return details.containsKey("changer") ? said + " " + text("after-change", values) : said;
+        // Events of earlier releases name no version.
+        String change = details.containsKey("version") ? "after-change-of" : "after-change";
+        return details.containsKey("changer") ? said + " " + text(change, values) : said;
     }
 
     private String textOr(String key, String fallback) {

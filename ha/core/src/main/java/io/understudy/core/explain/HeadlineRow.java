@@ -3,6 +3,7 @@ package io.understudy.core.explain;
 import io.understudy.core.state.Gravity;
 import io.understudy.core.view.ClusterView.Service;
 import io.understudy.core.view.ExplanationView.Sentence;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,12 +26,13 @@ final class HeadlineRow {
     private final Predicate<Observed> holds;
     private Function<Observed, String> what;
     private List<String> since = List.of();
-    private Function<Observed, Optional<Sentence>> trouble = o -> Optional.empty();
+    private Function<Observed, Optional<WhatFailed>> trouble = o -> Optional.empty();
     private Function<Observed, String> why = o -> "why.unknown";
     private Function<Observed, String> next = o -> "next.wait";
     private Function<Observed, String> remedy = o -> null;
     private Function<Observed, List<Service>> services = o -> List.of();
     private boolean interruption;
+    private boolean blamesChanges;
 
     /**
      * @param situation its stable name
@@ -52,12 +54,21 @@ final class HeadlineRow {
                 o ->
                         Optional.of(services.apply(o).get(0))
                                 .filter(s -> s.problem() != null)
-                                .map(s -> WhatFailed.now(o, s)));
+                                .filter(s -> !"STOPPED".equals(s.condition()))
+                                .map(WhatFailed::now));
     }
 
     /** Clients are not served meanwhile, so the row becomes an alarm unless it passes quickly. */
     HeadlineRow interruption() {
         interruption = true;
+        return this;
+    }
+
+    /**
+     * A change that the failure followed, or its rollback, replaces the next step and the remedy.
+     */
+    HeadlineRow blamesChanges() {
+        blamesChanges = true;
         return this;
     }
 
@@ -73,7 +84,7 @@ final class HeadlineRow {
     }
 
     /** The failure itself is the reason, where it is known. */
-    HeadlineRow trouble(Function<Observed, Optional<Sentence>> failed) {
+    HeadlineRow trouble(Function<Observed, Optional<WhatFailed>> failed) {
         trouble = failed;
         return this;
     }
@@ -96,6 +107,16 @@ final class HeadlineRow {
         return this;
     }
 
+    /** Advises by the failure's cause where that is known and no remedy is offered. */
+    HeadlineRow nextByCause(Function<Observed, String> otherwise) {
+        return next(
+                o ->
+                        trouble.apply(o)
+                                .filter(failure -> remedy.apply(o) == null)
+                                .flatMap(failure -> ServiceAdvice.next(o, failure))
+                                .orElseGet(() -> otherwise.apply(o)));
+    }
+
     /** The remedy does the next step, where it is offered. */
     HeadlineRow remedy(Function<Observed, String> action) {
         remedy = action;
@@ -114,11 +135,19 @@ final class HeadlineRow {
         return interruption && o.unserved() != null && o.unserved() >= OVERDUE_MILLIS;
     }
 
-    /** Returns the service that the row is about, and the nodes on which it is affected. */
+    /** Returns the service that a row of {@link #ofServices} is about. */
+    Optional<String> service(Observed o) {
+        return services.apply(o).stream().findFirst().map(Service::name);
+    }
+
+    /** Returns the placeholders for what failed, where, and after which change. */
     Map<String, Object> values(Observed o) {
+        Map<String, Object> values = new HashMap<>();
+        trouble.apply(o).ifPresent(failure -> values.putAll(failure.values(o)));
+        change(o).ifPresent(change -> values.putAll(change.values()));
         List<Service> found = services.apply(o);
         if (found.isEmpty()) {
-            return Map.of();
+            return values;
         }
         String name = found.get(0).name();
         String nodes =
@@ -126,7 +155,14 @@ final class HeadlineRow {
                         .filter(s -> s.name().equals(name))
                         .map(Service::node)
                         .collect(Collectors.joining(", "));
-        return Map.of("service", name, "at", nodes);
+        values.putAll(Map.of("service", name, "at", nodes, "on", found.get(0).node()));
+        return values;
+    }
+
+    private Optional<PartChange> change(Observed o) {
+        return blamesChanges
+                ? trouble.apply(o).flatMap(failure -> ChangeAdvice.about(o, failure))
+                : Optional.empty();
     }
 
     boolean holds(Observed o) {
@@ -138,6 +174,12 @@ final class HeadlineRow {
     }
 
     Long sinceMillis(Observed o) {
+        if (since.contains(Observed.FAILING)) {
+            return trouble.apply(o)
+                    .flatMap(WhatFailed::service)
+                    .map(name -> o.age(Observed.FAILING + name))
+                    .orElse(null);
+        }
         if (since.contains(Observed.UNSERVED) && o.unserved() != null) {
             // A service may have failed again since.
             return o.unserved();
@@ -152,8 +194,7 @@ final class HeadlineRow {
 
     /** Trouble cannot have begun with an event after which the instance was seen to be well. */
     private boolean isOfEarlierIncident(Observed o, String code) {
-        // A service that keeps failing is well between its failures.
-        if (gravity.compareTo(Gravity.BUSY) < 0 || code.endsWith(":first")) {
+        if (gravity.compareTo(Gravity.BUSY) < 0) {
             return false;
         }
         Long event = o.ages().get(code);
@@ -162,7 +203,7 @@ final class HeadlineRow {
     }
 
     Optional<Sentence> trouble(Observed o) {
-        return trouble.apply(o);
+        return trouble.apply(o).map(failure -> failure.sentence(o));
     }
 
     String why(Observed o) {
@@ -170,10 +211,15 @@ final class HeadlineRow {
     }
 
     String next(Observed o) {
-        return isOverdue(o) ? "next.overdue" : next.apply(o);
+        if (isOverdue(o)) {
+            return "next.overdue";
+        }
+        return change(o)
+                .map(change -> change.rollback() ? "next.rolled-back" : "next.roll-back")
+                .orElseGet(() -> next.apply(o));
     }
 
     String remedy(Observed o) {
-        return remedy.apply(o);
+        return change(o).isPresent() ? null : remedy.apply(o);
     }
 }

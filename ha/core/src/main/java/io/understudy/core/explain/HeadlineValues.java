@@ -15,8 +15,7 @@ final class HeadlineValues {
     private HeadlineValues() {}
 
     static Map<String, Object> of(Observed o) {
-        Map<String, Object> values = new HashMap<>(o.changed());
-        values.computeIfPresent("changer", (name, by) -> person(by.toString()));
+        Map<String, Object> values = new HashMap<>(ChangeAdvice.values(o));
         ClusterView.Instance i = o.instance();
         values.put("instance", i.name());
         values.put("active", String.valueOf(i.active()));
@@ -56,14 +55,9 @@ final class HeadlineValues {
                         ? "-"
                         : o.view().redundancyProblem().asClause());
         o.unsteady().ifPresent(s -> values.put("service", s.name()));
-        i.waiting().stream()
-                .findFirst()
-                .ifPresent(
-                        change -> {
-                            values.put("name", change.name());
-                            values.put("at", change.node());
-                            values.put("command", String.valueOf(change.command()));
-                        });
+        values.putAll(LostMember.secondVoter(o));
+        Aftermath.database(o).ifPresent(name -> values.put("database", name));
+        Aftermath.minutesSinceOutage(o).ifPresent(minutes -> values.put("minutes", minutes));
         o.unsteady().ifPresent(s -> values.put("times", String.valueOf(o.endings(s.name()))));
         HostSituations.disabledService(o).ifPresent(name -> values.put("disabled", name));
         values.put("versions", versions(o));
@@ -84,7 +78,7 @@ final class HeadlineValues {
     /**
      * Returns who it was without from where, if there is a name: an address helps nobody at night.
      */
-    private static String person(String by) {
+    static String person(String by) {
         int from = by.indexOf(FROM);
         return from <= 0 || by.startsWith("operator" + FROM) ? by : by.substring(0, from);
     }

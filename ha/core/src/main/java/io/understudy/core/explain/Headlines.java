@@ -66,9 +66,10 @@ public final class Headlines {
                             .next(Headlines::restoreMajority),
                     // It is moved, tried again and given up in turn: that is one situation.
                     new HeadlineRow("service-unsteady", ALARM, Headlines::isUnsteady)
-                            .since("SERVICE_ENDED:first")
-                            .trouble(o -> o.unsteady().map(s -> WhatFailed.last(o, s)))
-                            .next(o -> mendOr(o, "next.service-unsteady")),
+                            .since(Observed.FAILING)
+                            .trouble(o -> o.unsteady().map(WhatFailed::last))
+                            .blamesChanges()
+                            .next("next.crash-loop"),
                     new HeadlineRow("moving", BUSY, Headlines::isMoving)
                             .interruption()
                             .since(Observed.UNSERVED)
@@ -90,14 +91,13 @@ public final class Headlines {
                                     "SERVICE_FAILED",
                                     "DATABASE_FAILED")
                             .trouble(WhatFailed::of)
+                            .blamesChanges()
                             .next(
                                     o ->
-                                            mendOr(
-                                                    o,
-                                                    o.unheard().isPresent()
-                                                            ? restartOr(o, "next.failed-alone")
-                                                            : "next.failed-mode"))
-                            .remedy(Headlines::recoverUnlessChanged),
+                                            o.unheard().isPresent()
+                                                    ? restartOr(o, "next.failed-alone")
+                                                    : "next.failed-mode")
+                            .remedy(o -> offered(o, OperatorAction.RECOVER)),
                     new HeadlineRow("stale-copy", ALARM, o -> o.waitsWithoutOne("NOT_IN_SYNC"))
                             .since(Observed.UNSERVED, "UNPROTECTED")
                             .why(o -> serverLossOr(o, "why.stale-copy"))
@@ -133,24 +133,27 @@ public final class Headlines {
                                     "DATABASE_FAILED",
                                     "FAILED_MODE")
                             .trouble(WhatFailed::of)
-                            .next(o -> mendOr(o, "next.degraded"))
-                            .remedy(Headlines::recoverUnlessChanged),
+                            .blamesChanges()
+                            .next("next.degraded")
+                            .remedy(o -> offered(o, OperatorAction.RECOVER)),
                     ofServices("service-restarting", ALARM, ServiceHealth::restarting)
                             .since("SERVICE_ENDED")
+                            .blamesChanges()
                             .next(Headlines::whileRestarting),
                     ofServices("service-down", ALARM, ServiceHealth::down)
                             .since("SERVICE_ENDED")
-                            .next(
+                            .blamesChanges()
+                            .nextByCause(
                                     o ->
                                             switchover(o) == null
-                                                    ? mendOr(o, "next.service-down")
+                                                    ? "next.fix-service"
                                                     : "next.service-down-switch")
                             .remedy(Headlines::switchover),
                     ofServices("check-failing", ALARM, ServiceHealth::failingChecks)
                             .next("next.check-failing"),
                     ofServices("service-starting", ALARM, ServiceHealth::starting)
                             .why("why.service-starting")
-                            .next("next.service-starting"),
+                            .next("next.await-start"),
                     new HeadlineRow("writes-blocked", ALARM, StandbyReadiness::blocksWrites)
                             .why("why.writes-blocked")
                             .next(
@@ -167,21 +170,20 @@ public final class Headlines {
                     ofServices("service-stopped", ALARM, ServiceHealth::stopped)
                             .what(Headlines::stoppedService)
                             .since("OPERATOR_REQUEST:stop")
-                            .trouble(o -> Optional.empty())
                             .why("why.service-stopped")
-                            .next("next.service-stopped")
+                            .next("next.start-service")
                             .remedy(o -> Headline.START_SERVICE),
                     // From here on clients are served. Faults come before what passes by itself.
                     new HeadlineRow("home-down", WARN, o -> o.away() && isStandbyDown(o))
                             .what(o -> withoutStandby(o, "what.home-down"))
                             .since(Observed.SILENCE)
                             .why(Headlines::lost)
-                            .next(Headlines::bringBack),
+                            .next(Headlines::bringBackOrReplace),
                     new HeadlineRow("standby-down", WARN, Headlines::isStandbyDown)
                             .what(o -> withoutStandby(o, "what.standby-down"))
                             .since(Observed.SILENCE)
                             .why(Headlines::lost)
-                            .next(Headlines::bringBack),
+                            .next(Headlines::bringBackOrReplace),
                     new HeadlineRow("not-rejoined", WARN, CastingSituations::cannotRejoin)
                             .why(o -> CastingSituations.problemOr(o, "why.not-rejoined"))
                             .next("next.not-rejoined"),
@@ -191,13 +193,20 @@ public final class Headlines {
                             .next("next.arbiter-lost"),
                     new HeadlineRow("standby-unable", WARN, StandbyReadiness::isUnable)
                             .since("SERVICE_FAILED", "DATABASE_FAILED", "FAILED_MODE")
-                            .trouble(o -> WhatFailed.on(o, o.other()))
-                            .next("advice.standby-unable"),
+                            .trouble(WhatFailed::ofStandby)
+                            .next(
+                                    o ->
+                                            WhatFailed.ofStandby(o)
+                                                            .filter(WhatFailed::isOfService)
+                                                            .isPresent()
+                                                    ? "next.fix-standby-service"
+                                                    : "next.fix-standby"),
                     ofServices("service-failed", WARN, ServiceHealth::failed)
                             .since("SERVICE_ENDED")
-                            .next(o -> mendOr(o, "next.service-failed")),
+                            .blamesChanges()
+                            .nextByCause(o -> "next.fix-retried-service"),
                     ofServices("service-impaired", WARN, ServiceHealth::impaired)
-                            .next("next.service-impaired"),
+                            .nextByCause(o -> "next.service-impaired"),
                     new HeadlineRow("not-redundant", WARN, Headlines::isVoterDown)
                             .what(o -> o.lastBut("what.not-redundant", "what.not-redundant-last"))
                             .since(Observed.SILENCE, "NOT_REDUNDANT")
@@ -205,31 +214,46 @@ public final class Headlines {
                             .next(Headlines::bringBack),
                     new HeadlineRow("not-in-sync", WARN, Headlines::isNotInSync)
                             .since("UNPROTECTED")
-                            .trouble(
-                                    o ->
-                                            WhatFailed.on(o, o.other())
-                                                    .or(() -> WhatFailed.ofFiles(o)))
+                            .trouble(o -> WhatFailed.ofReplica(o).or(() -> WhatFailed.ofFiles(o)))
                             .why(Headlines::notInSync)
                             .next(Headlines::whileNotInSync),
                     ofServices("service-not-ready", WARN, ServiceHealth::notReady)
-                            .why("why.service-starting")
-                            .next("next.service-not-ready"),
+                            .why(
+                                    o ->
+                                            ServiceHealth.waitsForStart(o)
+                                                    ? "why.stopped-on-standby"
+                                                    : "why.service-starting")
+                            .next(
+                                    o ->
+                                            ServiceHealth.waitsForStart(o)
+                                                    ? "next.start-service"
+                                                    : "next.await-start")
+                            .remedy(
+                                    o ->
+                                            ServiceHealth.waitsForStart(o)
+                                                    ? Headline.START_SERVICE
+                                                    : null),
                     // A move would apply the change untried, so no row below may advise one.
-                    new HeadlineRow("change-waiting", WARN, o -> !o.instance().waiting().isEmpty())
-                            .why(o -> "why.change-waiting." + waiting(o).part())
-                            .next(Headlines::applyChange),
+                    new HeadlineRow(
+                                    "change-waiting",
+                                    WARN,
+                                    o -> ChangeAdvice.waiting(o).isPresent())
+                            .why(ChangeAdvice::whyWaiting)
+                            .next(ChangeAdvice::whileWaiting),
                     new HeadlineRow("home-back-soon", BUSY, o -> o.away() && !o.heard(o.other()))
+                            .what(o -> restarting(o, "what.home-back-soon"))
                             .since(Observed.SILENCE)
                             .why(Headlines::lost)
                             .next("next.restarted"),
                     new HeadlineRow("standby-back-soon", BUSY, o -> !o.heard(o.other()))
+                            .what(o -> restarting(o, "what.standby-back-soon"))
                             .since(Observed.SILENCE)
                             .why(Headlines::lost)
                             .next("next.restarted"),
                     new HeadlineRow("resync", BUSY, StandbyReadiness::isResyncing)
                             .since("RESYNC_STARTED", "UNPROTECTED")
-                            .trouble(o -> WhatFailed.on(o, o.other()))
-                            .why("why.resync")
+                            .trouble(WhatFailed::ofReplica)
+                            .why(o -> Aftermath.rebuildsFailedDatabase(o) ? moved(o) : "why.resync")
                             .next("advice.standby-loading"),
                     new HeadlineRow("members-joining", BUSY, Headlines::isJoining)
                             .since("NODE_STARTED")
@@ -288,6 +312,11 @@ public final class Headlines {
                             .next("next.waits-for-fallback")
                             .remedy(o -> offered(o, OperatorAction.FALLBACK)),
                     new HeadlineRow("normal", GOOD, o -> true)
+                            .what(
+                                    o ->
+                                            Aftermath.minutesSinceOutage(o).isPresent()
+                                                    ? "what.normal-after-outage"
+                                                    : "what.normal")
                             .since("FALLBACK_COMPLETE", "IN_SYNC")
                             .why(
                                     o ->
@@ -433,13 +462,26 @@ public final class Headlines {
         return LostMember.in(o).map(LostMember::wayBack).orElse("next.wait");
     }
 
+    private static String bringBackOrReplace(Observed o) {
+        String key = bringBack(o);
+        return switch (key) {
+            case "next.start-member" -> "next.start-or-replace";
+            case "next.look-at-host" -> "next.check-or-replace";
+            default -> key;
+        };
+    }
+
+    private static String restarting(Observed o, String key) {
+        return StandbyReadiness.hasData(o) ? key + "-one-copy" : key;
+    }
+
     /** Without its standby, an instance that stores data writes it to one node only. */
     private static String withoutStandby(Observed o, String key) {
         String what = o.lastBut(key, "what.alone-last");
         return StandbyReadiness.hasData(o) ? what + "-one-copy" : what;
     }
 
-    /** Of two missing voters, names the one to start if that is known to be all it needs. */
+    /** Of two missing voters, says how to start each if a start is known to be enough. */
     private static String restoreMajority(Observed o) {
         List<String> missing = o.voters(false);
         boolean either =
@@ -448,7 +490,7 @@ public final class Headlines {
                                 .filter(lost -> missing.contains(lost.member().name()))
                                 .filter(lost -> lost.wayBack().equals("next.start-member"))
                                 .isPresent();
-        return either ? "next.no-majority-either" : "next.no-majority";
+        return either ? "next.start-either" : "next.no-majority";
     }
 
     private static String stoppedService(Observed o) {
@@ -462,7 +504,7 @@ public final class Headlines {
         if (key.equals("moved.NORMAL") && !isMoving(o)) {
             return "why.stayed-on-backup";
         }
-        return Sentences.has(key) ? key : "why.unknown";
+        return Aftermath.cause(o).orElse(Sentences.has(key) ? key : "why.unknown");
     }
 
     /** The ledger gives the reason of the previous move until this one is recorded in it. */
@@ -514,13 +556,13 @@ public final class Headlines {
                 : "next.node-stopped";
     }
 
-    /** Failover is offered towards the backup only; recovery starts the instance at home. */
+    /** Recovery works in both directions; failover only towards the backup. */
     private static String serveElsewhere(Observed o) {
         if (onlyStoppedNodeMayServe(o)) {
             return null;
         }
-        String failover = offered(o, OperatorAction.FAILOVER);
-        return failover != null ? failover : offered(o, OperatorAction.RECOVER);
+        String recover = offered(o, OperatorAction.RECOVER);
+        return recover != null ? recover : offered(o, OperatorAction.FAILOVER);
     }
 
     private static String whileNobodyServes(Observed o) {
@@ -533,7 +575,7 @@ public final class Headlines {
     /** Promises a takeover only if the standby could take over. */
     private static String whileRestarting(Observed o) {
         boolean ready = o.instance().promotable() && !StandbyReadiness.lacksData(o);
-        return mendOr(o, ready ? "next.service-restarting" : "next.service-down");
+        return ready ? "next.service-restarting" : "next.fix-service";
     }
 
     /** Offers a switchover once restarts have not helped, if the service works on the standby. */
@@ -544,16 +586,8 @@ public final class Headlines {
                                 s ->
                                         "FAILED".equals(s.condition())
                                                 && ServiceHealth.worksOnStandby(o, s));
-        boolean safe = o.changed().isEmpty() && o.instance().waiting().isEmpty();
+        boolean safe = o.instance().waiting().isEmpty();
         return helps && safe ? offered(o, OperatorAction.SWITCHOVER) : null;
-    }
-
-    private static ClusterView.Waiting waiting(Observed o) {
-        return o.instance().waiting().get(0);
-    }
-
-    private static String applyChange(Observed o) {
-        return "next.change-waiting." + (waiting(o).command() == null ? "NODE" : waiting(o).part());
     }
 
     /** A cold standby has only the last backup, so its texts promise less. */
@@ -578,6 +612,9 @@ public final class Headlines {
         if (o.traits().asynchronous()) {
             return "why.asynchronous";
         }
+        if (Aftermath.rebuildsFailedDatabase(o)) {
+            return moved(o);
+        }
         if (o.instance().files().stream().anyMatch(d -> d.sends() && !d.current())) {
             return "why.files-behind";
         }
@@ -586,15 +623,5 @@ public final class Headlines {
                 .map(state -> "stop." + state)
                 .findFirst()
                 .orElse("why.resync");
-    }
-
-    /** Where somebody changed the configuration shortly before, that is looked at first. */
-    private static String mendOr(Observed o, String key) {
-        return o.changed().isEmpty() ? key : "next.changed";
-    }
-
-    /** A start with the same configuration would fail again. */
-    private static String recoverUnlessChanged(Observed o) {
-        return o.changed().isEmpty() ? offered(o, OperatorAction.RECOVER) : null;
     }
 }

@@ -18,6 +18,26 @@ record LostMember(ClusterView.Member member) {
                 .map(LostMember::new);
     }
 
+    /** Returns the placeholders for the other missing voter, where two are missing. */
+    static Map<String, String> secondVoter(Observed o) {
+        return o.voters(false).stream()
+                .flatMap(name -> o.member(name).stream())
+                .map(LostMember::new)
+                .filter(voter -> !in(o).equals(Optional.of(voter)))
+                .findFirst()
+                .map(LostMember::values)
+                .map(
+                        v ->
+                                Map.of(
+                                        "second",
+                                        v.get("lost"),
+                                        "secondaddress",
+                                        v.get("address"),
+                                        "secondunit",
+                                        v.get("unit")))
+                .orElse(Map.of());
+    }
+
     /** Whether its server is being started again, so that it comes back without a person. */
     boolean isRestarted() {
         return !member.removed()

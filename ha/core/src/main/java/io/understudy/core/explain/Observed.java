@@ -18,8 +18,7 @@ import java.util.stream.Stream;
  * @param words what each node of the pair told last, home first
  * @param ages milliseconds since the newest event of each code about the instance or the cluster
  * @param unserved milliseconds since a node served the instance last; null: one does, or never did
- * @param changed whose change of configuration went shortly before: {@code changer}, {@code parts}
- *     and {@code seconds}; empty: none did
+ * @param changes the changes of its configuration, newest first
  * @param stoppedBy who last asked to stop each service, by service name
  * @param traits what else the instance's configuration says
  */
@@ -31,7 +30,7 @@ public record Observed(
         List<NodeWord> words,
         Map<String, Long> ages,
         Long unserved,
-        Map<String, String> changed,
+        List<PartChange> changes,
         Map<String, String> stoppedBy,
         InstanceTraits traits) {
 
@@ -44,13 +43,22 @@ public record Observed(
     /** Key of {@link #ages}: how long ago the instance was last seen without any trouble. */
     public static final String LAST_WELL = "@well";
 
+    /** With a service's name, a key of {@link #ages}: how long it has been failing. */
+    public static final String FAILING = "@failing:";
+
+    /** With a service's name: how long ago it last failed, if it has recovered since. */
+    static final String RECOVERED = "@recovered:";
+
+    /** With a member's name: how long ago its server was last seen restarting after a hang. */
+    static final String HUNG = "@hung:";
+
     /** A service that has failed so often of late fails again. */
     private static final int UNSTEADY = 3;
 
     public Observed {
         words = List.copyOf(words);
         ages = Map.copyOf(ages);
-        changed = Map.copyOf(changed);
+        changes = List.copyOf(changes);
         stoppedBy = Map.copyOf(stoppedBy);
     }
 
@@ -73,7 +81,7 @@ public record Observed(
                 words,
                 ages,
                 unserved,
-                changed,
+                changes,
                 stoppedBy,
                 traits);
     }
@@ -176,6 +184,7 @@ public record Observed(
                 .filter(s -> s.critical() && s.endings() > 0)
                 .filter(s -> !served() || s.node().equals(instance.active()))
                 .filter(s -> endings(s.name()) >= UNSTEADY)
+                .filter(s -> !ages.containsKey(RECOVERED + s.name()))
                 .findFirst();
     }
 

@@ -61,11 +61,27 @@ final class ServiceHealth {
                 s -> !s.critical() && is(s, "STARTING") || runsOnBoth(o, s) && isStoppedByHand(s));
     }
 
+    /** Whether an operator stopped the first of the {@link #notReady} services. */
+    static boolean waitsForStart(Observed o) {
+        return isStoppedByHand(notReady(o).get(0));
+    }
+
     /** Services that answer their clients and report a problem. */
     static List<Service> impaired(Observed o) {
         return where(
                 o,
-                s -> (runsOnBoth(o, s) || !isCheck(s)) && is(s, "RUNNING") && s.problem() != null);
+                s ->
+                        (runsOnBoth(o, s) || !isCheck(s))
+                                && is(s, "RUNNING")
+                                && s.problem() != null
+                                && !hasTheWorkingKey(o, s));
+    }
+
+    /** Advice to align the keys must never overwrite the only one that is known to work. */
+    private static boolean hasTheWorkingKey(Observed o, Service s) {
+        return s.problem().find(ServiceAdvice.KEY_DIFFERS).isPresent()
+                && !where(o, other -> other.name().equals(s.name()) && !is(other, "RUNNING"))
+                        .isEmpty();
     }
 
     /** Whether the service works on the standby, so that a switchover would restore it. */
@@ -96,7 +112,12 @@ final class ServiceHealth {
         return s.mode() == null;
     }
 
-    private static boolean isDown(Service s) {
+    static boolean isDown(Observed o, String service, String node) {
+        return !where(o, s -> s.name().equals(service) && s.node().equals(node) && isDown(s))
+                .isEmpty();
+    }
+
+    static boolean isDown(Service s) {
         return is(s, "DOWN") || is(s, "FAILED");
     }
 

@@ -59,9 +59,7 @@ public final class Situations {
     private static void addForEachService(HeadlineRow row, Observed o, List<Headline> all) {
         if (row.holds(o)) {
             all.add(Headlines.of(row, o));
-            if (row.values(o).get("service") instanceof String service) {
-                addForEachService(row, o.without(service), all);
-            }
+            row.service(o).ifPresent(service -> addForEachService(row, o.without(service), all));
         }
     }
 }

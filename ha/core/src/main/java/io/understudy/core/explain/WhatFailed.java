@@ -5,6 +5,7 @@ import io.understudy.core.service.ServiceEnd;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.text.Phrase;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,37 +19,58 @@ import java.util.stream.Stream;
 record WhatFailed(Optional<String> service, String node, Phrase text) {
 
     /** Returns the failure of an instance: that of the node that serves it before others. */
-    static Optional<Sentence> of(Observed o) {
-        return on(o, o.instance().active()).or(() -> find(o, all(o)));
+    static Optional<WhatFailed> of(Observed o) {
+        return on(o, o.instance().active()).or(() -> find(all(o)));
     }
 
     /** Returns the failure on {@code node}, if there is one. */
-    static Optional<Sentence> on(Observed o, String node) {
-        return find(o, all(o).filter(f -> f.node().equals(node)));
+    static Optional<WhatFailed> on(Observed o, String node) {
+        return find(all(o).filter(f -> f.node().equals(node)));
+    }
+
+    /**
+     * Returns why the standby cannot take over: its failure now, or the one that moved the
+     * instance.
+     */
+    static Optional<WhatFailed> ofStandby(Observed o) {
+        return on(o, o.other())
+                .or(
+                        () ->
+                                o.instance().services().stream()
+                                        .filter(
+                                                s ->
+                                                        s.critical()
+                                                                && s.node().equals(o.other())
+                                                                && s.endings() > 0)
+                                        .findFirst()
+                                        .map(WhatFailed::last));
+    }
+
+    /** Returns the failure of the standby's replica; no service is the cause of that. */
+    static Optional<WhatFailed> ofReplica(Observed o) {
+        return find(all(o).filter(f -> f.node().equals(o.other()) && !f.isOfService()));
     }
 
     /** Returns why a directory is not replicated, which may be the fault of either node. */
-    static Optional<Sentence> ofFiles(Observed o) {
+    static Optional<WhatFailed> ofFiles(Observed o) {
         return find(
-                o,
                 o.instance().files().stream()
                         .map(d -> new WhatFailed(Optional.empty(), d.node(), d.problem())));
     }
 
     /** Returns how a service failed the last time: it may run again by now. */
-    static Sentence last(Observed o, ClusterView.Service s) {
-        return said(o, s, s.lastEnding());
+    static WhatFailed last(ClusterView.Service s) {
+        return said(s, s.lastEnding());
     }
 
     /** Returns why a service does not work. */
-    static Sentence now(Observed o, ClusterView.Service s) {
-        return said(o, s, s.problem());
+    static WhatFailed now(ClusterView.Service s) {
+        return said(s, s.problem());
     }
 
-    private static Sentence said(Observed o, ClusterView.Service s, Phrase how) {
+    private static WhatFailed said(ClusterView.Service s, Phrase how) {
         return new WhatFailed(
-                        Optional.of(s.name()), s.node(), how == null ? Phrase.plain("-") : how)
-                .sentence(o);
+                Optional.of(s.name()), s.node(), how == null ? Phrase.plain("-") : how);
     }
 
     /** A service that is not critical comes last: it is never why an instance is down. */
@@ -59,7 +81,13 @@ record WhatFailed(Optional<String> service, String node, Phrase text) {
                                 .filter(d -> !UncopiedTables.isNotice(d.problem()))
                                 .map(d -> new WhatFailed(Optional.empty(), d.node(), d.problem())),
                         o.words().stream()
-                                .map(w -> new WhatFailed(Optional.empty(), w.node(), w.trouble())),
+                                .map(
+                                        w ->
+                                                new WhatFailed(
+                                                        Optional.ofNullable(w.trouble())
+                                                                .flatMap(ServiceEnd::serviceIn),
+                                                        w.node(),
+                                                        w.trouble())),
                         services(o, false))
                 .flatMap(failures -> failures);
     }
@@ -67,29 +95,51 @@ record WhatFailed(Optional<String> service, String node, Phrase text) {
     private static Stream<WhatFailed> services(Observed o, boolean critical) {
         return o.instance().services().stream()
                 .filter(s -> s.critical() == critical && !"RUNNING".equals(s.condition()))
+                .filter(s -> critical || !"STARTING".equals(s.condition()))
                 .map(s -> new WhatFailed(Optional.of(s.name()), s.node(), s.problem()));
     }
 
-    private static Optional<Sentence> find(Observed o, Stream<WhatFailed> failures) {
-        return failures.filter(f -> f.text() != null).findFirst().map(f -> f.sentence(o));
+    private static Optional<WhatFailed> find(Stream<WhatFailed> failures) {
+        return failures.filter(f -> f.text() != null).findFirst();
     }
 
-    private Sentence sentence(Observed o) {
-        Optional<ServiceEnd> end = ServiceEnd.in(text);
-        Optional<String> ended = end.flatMap(ServiceEnd::service).or(() -> service);
-        if (end.isEmpty() || ended.isEmpty()) {
-            return Sentences.of("why.trouble", "trouble", text);
+    /**
+     * Whether it is a configured service, which has a log, and not one of the node's own checks.
+     */
+    boolean isOfService() {
+        return service.filter(name -> !name.contains(":")).isPresent();
+    }
+
+    /** Returns the placeholders of the texts about it; {@code source} is the pair's other node. */
+    Map<String, Object> values(Observed o) {
+        ClusterView.Instance i = o.instance();
+        Map<String, Object> values =
+                Sentences.named("instance", i.name(), "on", node, "trouble", text);
+        values.put("source", node.equals(i.home()) ? i.backup() : i.home());
+        service.ifPresent(name -> values.put("service", name));
+        ServiceEnd.in(text)
+                .ifPresent(end -> values.put("status", end.signal().orElse(end.status())));
+        text.find(ServiceAdvice.WRONG_KEY)
+                .ifPresent(key -> values.put("file", key.values().get(0)));
+        return values;
+    }
+
+    Sentence sentence(Observed o) {
+        return Sentences.of(service.isPresent() ? serviceKey() : "why.trouble", values(o));
+    }
+
+    private String serviceKey() {
+        if (text.find(ServiceAdvice.WRONG_KEY).isPresent()) {
+            return "why.wrong-key";
         }
-        Optional<Integer> signal = end.get().signal();
-        return Sentences.of(
-                signal.isPresent() ? "why.service-killed" : "why.service-ended",
-                "service",
-                ended.get(),
-                "at",
-                node,
-                "status",
-                signal.orElse(end.get().status()),
-                "instance",
-                o.instance().name());
+        if (text.find(ServiceAdvice.KEY_DIFFERS).isPresent()) {
+            return "why.keys-differ";
+        }
+        if (ServiceAdvice.isStarting(text)) {
+            return "why.not-ready";
+        }
+        return ServiceEnd.in(text)
+                .map(end -> end.signal().isPresent() ? "why.killed" : "why.exited")
+                .orElse("why.trouble");
     }
 }

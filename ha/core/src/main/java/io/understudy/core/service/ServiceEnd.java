@@ -23,12 +23,16 @@ public record ServiceEnd(Optional<String> service, int status) {
 
     /** Returns the end that a message reports, if it does. */
     public static Optional<ServiceEnd> in(Phrase message) {
-        Optional<String> service =
-                message.find("heard.service").map(named -> named.values().get(0).toString());
+        Optional<String> service = serviceIn(message);
         return message.find("heard.exit")
                 .map(exit -> exit.values().get(0).toString())
                 .filter(status -> status.matches("[0-9]{1,3}"))
                 .map(status -> new ServiceEnd(service, Integer.parseInt(status)));
+    }
+
+    /** Returns the service that a message is about, if it names one. */
+    public static Optional<String> serviceIn(Phrase message) {
+        return message.find("heard.service").map(named -> named.values().get(0).toString());
     }
 
     /** Returns the number of the signal that ended it, if one did. */

@@ -74,7 +74,6 @@ class HeadlineAccuracyTest {
         "beta, DOWN, WARN, service-failed",
         "beta, FAILED, WARN, service-failed",
         "beta, STARTING, WARN, service-not-ready",
-        "beta, STOPPED, WARN, service-not-ready",
         "beta, RUNNING, WARN, service-impaired",
     })
     void aServiceOnBothNodesWithAProblemIsNamedWithNodeAndCause(
@@ -102,7 +101,7 @@ class HeadlineAccuracyTest {
         assertEquals("web", headline.what().values().get("service"));
         assertEquals("Error: " + NO_ANSWER, headline.why().text());
         assertEquals("next.service-restarting", headline.next().key());
-        assertEquals("next.service-down", atHome(seen.onlyInSync("alpha")).next().key());
+        assertEquals("next.fix-service", atHome(seen.onlyInSync("alpha")).next().key());
         Seen failed = Seen.serving("alpha").reports("DOWN", "other").failing("alpha", NO_ANSWER);
         assertEquals("Error: " + NO_ANSWER, atHome(failed).why().text());
     }
@@ -266,6 +265,7 @@ class HeadlineAccuracyTest {
         Headline headline = failedOver(seen).headline();
         assertIs("WARN", "change-waiting", headline);
         assertNull(headline.remedy());
-        assertTrue(headline.next().text().endsWith("on beta: understudy service restart nms web"));
+        assertTrue(
+                headline.next().text().endsWith("understudy service restart nms web --node beta"));
     }
 }

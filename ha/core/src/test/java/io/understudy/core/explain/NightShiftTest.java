@@ -11,6 +11,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.service.ServiceEnd;
+import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.ExplanationView.WhyNot;
@@ -89,12 +90,12 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, silent("alpha"), part(betaServes().contact(Contact.GONE))),
                 """
-                nms is active on beta; alpha failed and is restarting automatically.
+                nms is active on beta; alpha failed and is restarting automatically. Until it is back, new data has only one copy.
                 The server process on alpha exited and is being restarted.
                 No action is needed.
                 """,
                 """
-                nms 正在 beta 上运行；alpha 发生故障，正在自动重启。
+                nms 正在 beta 上运行；alpha 发生故障，正在自动重启。在它恢复之前，新数据只有一份。
                 alpha 上的服务器进程已退出，正在重新启动。
                 无需操作。
                 """);
@@ -105,18 +106,18 @@ class NightShiftTest {
         Seen seen =
                 Seen.serving("alpha")
                         .endingAgain("ticket-desk", "alpha", 4, 3)
-                        .changedBy("li.wei from 10.0.0.7", "services", 80);
+                        .changedBy("li.wei from 10.0.0.7", "ticket-desk", 80);
         reads(
                 seen.headline(NO_AGES, part(alphaServes()), part(standby())),
                 """
                 nms keeps failing: its service ticket-desk has failed 4 times.
-                Service ticket-desk on alpha exited with status 3. See its log: understudy log nms ticket-desk
-                li.wei changed the configuration 80 s ago (services). If that is the cause, roll back: understudy apply --previous
+                Service ticket-desk on alpha exited with status 3. See its log: understudy log nms ticket-desk --node alpha
+                li.wei changed the configuration 80 s ago (services[ticket-desk]). If that is the cause, roll back: understudy config rollback 4.4
                 """,
                 """
                 nms 反复发生故障：其服务 ticket-desk 已发生 4 次故障。
-                alpha 上的服务 ticket-desk 以状态 3 退出。请查看其日志：understudy log nms ticket-desk
-                li.wei 在此前 80 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
+                alpha 上的服务 ticket-desk 以状态 3 退出。请查看其日志：understudy log nms ticket-desk --node alpha
+                li.wei 在此前 80 秒更改了配置（services[ticket-desk]）。如果原因在此，请回滚：understudy config rollback 4.4
                 """);
     }
 
@@ -149,12 +150,12 @@ class NightShiftTest {
                 """
                 nms is active on alpha without a standby: beta is unreachable, so new data has only one copy. If witness also fails, nms stops.
                 Understudy is not running on beta.
-                Start Understudy on beta (127.0.0.1): systemctl start understudy-node
+                If its host is lost for good, replace it (understudy invite beta --recover). Otherwise start Understudy on beta (127.0.0.1): systemctl start understudy-node
                 """,
                 """
                 nms 正在 alpha 上运行，但没有备用节点：beta 不可达，新数据只有一份。如果 witness 也发生故障，nms 就会中断。
                 beta 上的 Understudy 未运行。
-                在 beta (127.0.0.1) 上启动 Understudy：systemctl start understudy-node
+                若主机已永久丢失，请替换它（understudy invite beta --recover）。否则请在 beta (127.0.0.1) 上启动 Understudy：systemctl start understudy-node
                 """);
     }
 
@@ -189,12 +190,12 @@ class NightShiftTest {
                 """
                 nms is DOWN: alpha, witness cannot be reached, and beta must not run it alone.
                 A majority of two members is required, so that two nodes are never active at the same time.
-                Either one is enough to restore the majority, and no data is lost. Repair the network, or start Understudy on alpha (127.0.0.1): systemctl start understudy-node
+                Either one is enough to restore the majority, and no data is lost. Repair the network, or start Understudy on witness at 127.0.0.1 (systemctl start understudy-witness) or on alpha at 127.0.0.1: systemctl start understudy-node
                 """,
                 """
                 nms 已中断：无法连接 alpha, witness，而 beta 不得单独提供服务。
                 需要两个成员构成多数，以免两个节点同时成为主用。
-                恢复其中任一成员即可重新构成多数，且不会丢失数据。请修复网络，或在 alpha (127.0.0.1) 上启动 Understudy：systemctl start understudy-node
+                恢复其中任一成员即可重新构成多数，且不会丢失数据。请修复网络，或在 witness (127.0.0.1) 上启动 Understudy（systemctl start understudy-witness），或在 alpha (127.0.0.1) 上启动：systemctl start understudy-node
                 """);
     }
 
@@ -247,13 +248,13 @@ class NightShiftTest {
                 """
                 Service web of nms is DOWN: li.wei stopped it on alpha.
                 It stays stopped until it is started manually or the instance is restarted.
-                Start web when the work is finished.
+                Start web when the work is finished: understudy service start nms web --node alpha
                 [START_SERVICE]
                 """,
                 """
                 nms 的服务 web 已中断：li.wei 在 alpha 上停止了它。
                 在手动启动它或重新启动实例之前，它保持停止。
-                工作完成后请启动 web。
+                工作完成后请启动 web：understudy service start nms web --node alpha
                 [START_SERVICE]
                 """);
     }
@@ -285,12 +286,12 @@ class NightShiftTest {
         reads(
                 seen.headline(NO_AGES, silent("alpha"), part(betaServes().contact(Contact.GONE))),
                 """
-                nms is active on beta; alpha failed and is restarting automatically.
+                nms is active on beta; alpha failed and is restarting automatically. Until it is back, new data has only one copy.
                 The server process on alpha hung; it was killed and is being restarted.
                 No action is needed.
                 """,
                 """
-                nms 正在 beta 上运行；alpha 发生故障，正在自动重启。
+                nms 正在 beta 上运行；alpha 发生故障，正在自动重启。在它恢复之前，新数据只有一份。
                 alpha 上的服务器进程曾挂起，已被终止，正在重新启动。
                 无需操作。
                 """);
@@ -299,18 +300,18 @@ class NightShiftTest {
     @Test
     void aColleagueAppliedAWrongConfiguration() {
         DrivenPair alpha = alphaServes().failing("service 'web': " + ServiceEnd.said(127));
-        Seen seen = Seen.serving("alpha").changedBy("li.wei", "services", 40).offering("RECOVER");
+        Seen seen = Seen.serving("alpha").changedBy("li.wei", "web", 40).offering("RECOVER");
         reads(
                 seen.headline(NO_AGES, part(alpha), triedInVain("beta")),
                 """
                 nms is DOWN: it failed, and no other node can take over.
-                Service web on alpha exited with status 127. See its log: understudy log nms web
-                li.wei changed the configuration 40 s ago (services). If that is the cause, roll back: understudy apply --previous
+                Service web on alpha exited with status 127. See its log: understudy log nms web --node alpha
+                li.wei changed the configuration 40 s ago (services[web]). If that is the cause, roll back: understudy config rollback 4.4
                 """,
                 """
                 nms 已中断：它发生故障，且没有其他节点能接管。
-                alpha 上的服务 web 以状态 127 退出。请查看其日志：understudy log nms web
-                li.wei 在此前 40 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
+                alpha 上的服务 web 以状态 127 退出。请查看其日志：understudy log nms web --node alpha
+                li.wei 在此前 40 秒更改了配置（services[web]）。如果原因在此，请回滚：understudy config rollback 4.4
                 """);
     }
 
@@ -371,16 +372,16 @@ class NightShiftTest {
     @Test
     void aBrokenStartCommandWasJustApplied() {
         reads(
-                atHome(Seen.serving("alpha").changeWaiting("web")),
+                atHome(Seen.serving("alpha").changeWaiting("web").changedBy("li.wei", "web", 5)),
                 """
                 nms is active on alpha; a change to web is not in effect on alpha yet.
-                The service still runs with its old settings. The next restart, failover or failback uses the new ones, and fails if they are wrong.
-                Before any move, undo the change (understudy apply --previous) or test it on alpha: understudy service restart nms web
+                li.wei changed services[web]. The service still runs with its old settings. The next restart, failover or failback uses the new ones, and fails if they are wrong.
+                Before any move, undo the change (understudy config rollback 4.4), or restart the service in a maintenance window. A restart interrupts its clients, and wrong settings cause an outage: understudy service restart nms web --node alpha
                 """,
                 """
                 nms 正在 alpha 上运行；对 web 的更改尚未在 alpha 上生效。
-                该服务仍按旧设置运行。下一次重启、故障转移或回切将使用新设置；若新设置有误，则会失败。
-                在任何切换之前，请撤销更改（understudy apply --previous），或在 alpha 上验证：understudy service restart nms web
+                li.wei 更改了 services[web]。该服务仍按旧设置运行。下一次重启、故障转移或回切将使用新设置；若新设置有误，则会失败。
+                在任何切换之前，请撤销更改（understudy config rollback 4.4），或在维护窗口重启该服务。重启会中断其客户端，设置有误则会导致停机：understudy service restart nms web --node alpha
                 """);
     }
 
@@ -392,34 +393,138 @@ class NightShiftTest {
                 """
                 Service radius of nms is DOWN: it is not responding on alpha, the active node.
                 Error: %s
-                If it does not recover within seconds, fix the cause. See its log: understudy log nms radius
+                It is being restarted automatically. If it does not recover within a minute, see its log: understudy log nms radius --node alpha
                 """
                         .formatted(hung),
                 """
                 nms 的服务 radius 已中断：它在主用节点 alpha 上无响应。
                 错误：%s
-                若数秒内未恢复，请排除故障原因。查看其日志：understudy log nms radius
+                它正在自动重启。若一分钟内未恢复，请查看其日志：understudy log nms radius --node alpha
                 """
                         .formatted(hung.in(Locale.SIMPLIFIED_CHINESE)));
     }
 
     @Test
     void theNodesHaveDifferentRadiusKeys() {
-        Phrase differs = Phrase.of("heard.health-key-differs", "beta");
+        String differs = Phrase.of("heard.health-key-differs", "beta").toString();
+        String wrong = Phrase.of("heard.health-wrong-key", "/etc/radius.key").toString();
+        Seen seen = Seen.serving("alpha").radius("alpha", "RUNNING", differs);
+        assertEquals("next.align-keys", atHome(seen).next().key());
         reads(
-                atHome(Seen.serving("alpha").radius("alpha", "RUNNING", differs.toString())),
+                atHome(seen.radius("beta", "DOWN", wrong)),
                 """
-                nms is active on alpha; its service radius reports a problem on alpha.
-                Error: %s
-                Fix the cause on alpha; a restart alone does not help.
+                nms is active on alpha; its service radius has failed on beta.
+                The key /etc/radius.key on beta does not decrypt the secrets in the database.
+                alpha has the original key. Copy its key file to /etc/radius.key on beta, then restart the service: understudy service restart nms radius --node beta
+                """,
                 """
-                        .formatted(differs),
-                """
-                nms 正在 alpha 上运行；其服务 radius 在 alpha 上报告了问题。
-                错误：%s
-                请排除 alpha 上的故障原因；仅重启无法解决。
-                """
-                        .formatted(differs.in(Locale.SIMPLIFIED_CHINESE)));
+                nms 正在 alpha 上运行；其服务 radius 在 beta 上发生故障。
+                beta 上的密钥 /etc/radius.key 无法解密数据库中的机密。
+                alpha 上是原始密钥。请将其密钥文件复制到 beta 上的 /etc/radius.key，然后重启服务：understudy service restart nms radius --node beta
+                """);
+    }
+
+    private static String adviceWhenRadiusFailsFor(int seconds, Seen seen) {
+        return seen.radius("alpha", "FAILED", ServiceEnd.said(1).toString())
+                .headline(
+                        Map.of(Observed.FAILING + "radius", seconds * 1000L),
+                        part(alphaServes()),
+                        part(standby()))
+                .next()
+                .key();
+    }
+
+    private static Seen changed(String service, int seconds) {
+        return Seen.serving("alpha").changedBy("li.wei", service, seconds);
+    }
+
+    @Test
+    void aChangeIsBlamedOnlyIfItTouchedTheServiceShortlyBeforeItFailed() {
+        assertEquals("next.roll-back", adviceWhenRadiusFailsFor(20, changed("radius", 30)));
+        assertEquals("next.roll-back", adviceWhenRadiusFailsFor(3600, changed("radius", 3630)));
+        assertEquals("next.fix-service", adviceWhenRadiusFailsFor(20, changed("web", 30)));
+        assertEquals("next.fix-service", adviceWhenRadiusFailsFor(40, changed("radius", 30)));
+        assertEquals("next.fix-service", adviceWhenRadiusFailsFor(20, changed("radius", 3600)));
+    }
+
+    private static Seen rolledBack(int seconds) {
+        return Seen.serving("alpha")
+                .rolledBack("radius", seconds)
+                .changedBy("li.wei", "radius", 400);
+    }
+
+    @Test
+    void aRollbackIsNeverBlamed() {
+        assertEquals("next.rolled-back", adviceWhenRadiusFailsFor(60, rolledBack(10)));
+        assertEquals("next.fix-service", adviceWhenRadiusFailsFor(5, rolledBack(10)));
+        assertEquals("next.fix-service", adviceWhenRadiusFailsFor(300, rolledBack(200)));
+        assertEquals(
+                "next.change-waiting.SERVICE",
+                atHome(rolledBack(10).changeWaiting("radius")).next().key());
+    }
+
+    private static List<ClusterView.Service> deskAfter(int endings) {
+        return List.of(
+                new ClusterView.Service(
+                        "desk",
+                        "alpha",
+                        true,
+                        "RUNNING",
+                        0,
+                        7L,
+                        null,
+                        "AUTOMATIC",
+                        false,
+                        null,
+                        endings,
+                        null,
+                        null));
+    }
+
+    @Test
+    void aCrashLoopDatesFromItsOwnFirstFailureAndEndsWhenTheServiceStaysUp() {
+        FailureTimes times = new FailureTimes();
+        Seen seen = Seen.serving("alpha").endingAgain("desk", "alpha", 4, 3);
+        times.observe(deskAfter(1), List.of(), 0);
+        times.observe(deskAfter(1), List.of(), 60_000);
+        times.observe(deskAfter(2), List.of(), 100_000);
+        times.observe(deskAfter(2), List.of(), 105_000);
+        times.observe(deskAfter(4), List.of(), 110_000);
+        Headline looping = seen.headline(times.ages(110_000), part(alphaServes()), part(standby()));
+        assertEquals("service-unsteady", looping.situation());
+        assertEquals(10_000L, looping.sinceMillis());
+        times.observe(deskAfter(4), List.of(), 140_000);
+        assertEquals(
+                "normal",
+                seen.headline(times.ages(140_000), part(alphaServes()), part(standby()))
+                        .situation());
+    }
+
+    @Test
+    void whileAFailedDatabaseCatchesUpTheCauseAndItsLogAreNamed() {
+        DrivenPair alpha =
+                DrivenPair.node(ALPHA, true, false).watching(BETA, entry(BETA, false, BETA));
+        Seen seen =
+                Seen.serving("beta")
+                        .because("DATABASE_FAILURE")
+                        .onlyInSync("beta")
+                        .database("db")
+                        .radius("alpha", "STARTING", "it is still starting");
+        assertEquals(
+                "It was moved because the database failed on alpha. See its log:"
+                        + " understudy log nms database:db --node alpha",
+                seen.headline(Map.of("DATABASE_FAILED", 5_000L), part(alpha), part(betaServes()))
+                        .why()
+                        .text());
+    }
+
+    @Test
+    void aServiceStoppedOnTheStandbyIsStartedThere() {
+        Headline headline =
+                atHome(Seen.serving("alpha").radius("beta", "STOPPED", "it was stopped manually"));
+        assertEquals(
+                "Start radius when the work is finished: understudy service start nms radius --node beta",
+                headline.next().text());
     }
 
     @Test
@@ -434,12 +539,12 @@ class NightShiftTest {
                 """
                 nms is active on alpha; its service radius has failed on beta.
                 Error: it cannot open its port, which another program is probably using
-                Fix the error; the service is retried automatically and causes no failover. See its log: understudy log nms radius
+                Stop the program that uses the port on beta (ss -lntup lists it), then start the service again: understudy service restart nms radius --node beta
                 """,
                 """
                 nms 正在 alpha 上运行；其服务 radius 在 beta 上发生故障。
                 错误：无法打开其端口，该端口可能已被其他程序占用
-                请排除故障；该服务会自动重试，不会引起故障转移。请查看其日志：understudy log nms radius
+                请停止 beta 上占用该端口的程序（可用 ss -lntup 查看），然后重新启动服务：understudy service restart nms radius --node beta
                 """);
     }
 

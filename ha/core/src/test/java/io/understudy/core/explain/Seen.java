@@ -39,7 +39,7 @@ final class Seen {
     private String advice = "normal";
     private Long unserved;
     private String reason;
-    private Map<String, String> changed = Map.of();
+    private final List<PartChange> changed = new ArrayList<>();
     private Map<String, String> stoppedBy = Map.of();
     private String protection = "SYNCHRONOUS";
 
@@ -179,7 +179,7 @@ final class Seen {
         return this;
     }
 
-    /** Adds a service with {@code runs: both}, which nodes report without a start mode. */
+    /** Adds a service with {@code runs: both}, without a start mode as in earlier releases. */
     Seen radius(String node, String condition, String problem) {
         onBoth.add("radius");
         services.add(service("radius", node, false, null, condition, problem));
@@ -198,7 +198,7 @@ final class Seen {
     }
 
     Seen changeWaiting(String service) {
-        String command = "understudy service restart nms " + service;
+        String command = "understudy service restart nms " + service + " --node " + active;
         waiting.add(new ClusterView.Waiting(active, "SERVICE", service, command));
         return this;
     }
@@ -234,8 +234,16 @@ final class Seen {
         return this;
     }
 
-    Seen changedBy(String who, String parts, int seconds) {
-        changed = Map.of("changer", who, "parts", parts, "seconds", String.valueOf(seconds));
+    /** Adds a change of a service, older than those added before. */
+    Seen changedBy(String who, String service, int seconds) {
+        changed.add(
+                new PartChange("services[" + service + "]", who, seconds * 1000L, "4.4", false));
+        return this;
+    }
+
+    Seen rolledBack(String service, int seconds) {
+        changed.add(
+                new PartChange("services[" + service + "]", "ann", seconds * 1000L, "5.5", true));
         return this;
     }
 

@@ -111,7 +111,7 @@ class SituationsTest {
                 Seen.serving("alpha")
                         .lost("beta", "SILENT")
                         .explain(Map.of("PEER_SILENT", 7000L), part(alpha), silent("beta"));
-        check(view, "standby-down", "loss.SILENT", "next.look-at-host", 1000L);
+        check(view, "standby-down", "loss.SILENT", "next.check-or-replace", 1000L);
         assertEquals(List.of("NOT_SEEN"), promotable(view, "beta").reasons());
     }
 
@@ -133,7 +133,7 @@ class SituationsTest {
                                 Map.of("PEER_GONE", 5000L, "FAILOVER_ACTIVE", 4200L),
                                 silent("alpha"),
                                 part(betaServes().contact(Contact.GONE)));
-        check(after, "home-down", "loss.GONE", "next.start-member", 1000L);
+        check(after, "home-down", "loss.GONE", "next.start-or-replace", 1000L);
     }
 
     @Test
@@ -199,7 +199,7 @@ class SituationsTest {
                                 Map.of("LEASE_LOST", 10L),
                                 silent("alpha"),
                                 part(betaWithoutMajority()));
-        check(view, "no-majority", "why.no-majority", "next.no-majority-either", 10L);
+        check(view, "no-majority", "why.no-majority", "next.start-either", 10L);
         assertEquals(
                 "nms is DOWN: alpha, witness cannot be reached, and beta must not run it alone.",
                 view.headline().what().text());
@@ -296,7 +296,7 @@ class SituationsTest {
                                 Map.of("OPERATOR_REQUEST:stop", 4_000L, "OPERATOR_REQUEST", 1_000L),
                                 part(alphaServes()),
                                 part(standby()));
-        check(view, "service-stopped", "why.service-stopped", "next.service-stopped", 4_000L);
+        check(view, "service-stopped", "why.service-stopped", "next.start-service", 4_000L);
         assertEquals(Headline.START_SERVICE, view.headline().remedy());
         assertEquals("web", view.headline().next().values().get("service"));
         ExplanationView onTheStandby =
@@ -313,7 +313,7 @@ class SituationsTest {
                         .failingBeside("alpha", 1)
                         .failingBeside("beta", 1)
                         .explain(NO_AGES, part(alphaServes()), part(standby()));
-        check(view, "service-failed", "why.service-ended", "next.service-failed", null);
+        check(view, "service-failed", "why.exited", "next.fix-retried-service", null);
         assertEquals("WARN", view.headline().gravity());
         assertEquals(
                 "nms is active on alpha; its service radius has failed on alpha, beta.",
@@ -352,7 +352,7 @@ class SituationsTest {
                 Seen.serving("alpha")
                         .failing("beta", "/data: fsync hangs")
                         .explain(NO_AGES, part(alphaServes()), part(beta));
-        check(view, "standby-unable", "why.trouble", "advice.standby-unable", null);
+        check(view, "standby-unable", "why.trouble", "next.fix-standby-service", null);
         assertTrue(view.headline().why().text().contains("fsync hangs"));
     }
 
@@ -440,7 +440,7 @@ class SituationsTest {
         Seen seen = Seen.serving("beta").from("beta").lost("alpha", "GONE").how("alpha", "SILENT");
         ExplanationView view =
                 seen.explain(NO_AGES, silent("alpha"), part(betaServes().contact(Contact.GONE)));
-        check(view, "home-down", "loss.SILENT", "next.look-at-host", 1000L);
+        check(view, "home-down", "loss.SILENT", "next.check-or-replace", 1000L);
     }
 
     @Test
@@ -478,8 +478,10 @@ class SituationsTest {
         for (Seen seen : List.of(onAlpha, moving, onBeta)) {
             ExplanationView view =
                     seen.explain(
-                            Map.of("SERVICE_ENDED:first", 9000L), part(standby()), part(standby()));
-            check(view, "service-unsteady", "why.service-ended", "next.service-unsteady", 9000L);
+                            Map.of(Observed.FAILING + "desk", 9000L),
+                            part(standby()),
+                            part(standby()));
+            check(view, "service-unsteady", "why.exited", "next.crash-loop", 9000L);
         }
         assertEquals(
                 "nms keeps failing: its service desk has failed 5 times.",
@@ -499,19 +501,6 @@ class SituationsTest {
         assertEquals("waits-for-fallback", said.situation());
         Seen stopped = Seen.nobody().parked().endingAgain("desk", "alpha", 4, 3);
         assertEquals("stopped-on-purpose", stopped.headline(NO_AGES, part(standby())).situation());
-    }
-
-    @Test
-    void a_service_fails_after_a_colleague_changed_the_configuration() {
-        DrivenPair alpha = alphaServes().failing("it ended with status 3");
-        ExplanationView view =
-                Seen.serving("alpha")
-                        .changedBy("ben", "services", 80)
-                        .explain(NO_AGES, part(alpha), part(standby()));
-        assertEquals("Error: it ended with status 3", view.headline().why().text());
-        assertEquals(
-                "ben changed the configuration 80 s ago (services). If that is the cause, roll back: understudy apply --previous",
-                view.headline().next().text());
     }
 
     @Test

@@ -137,7 +137,8 @@ final class SimulatedView {
                         List.of());
         InstanceTraits traits = new InstanceTraits(Set.of(), false);
         return new Observed(
-                view, group, instance, "normal", words, Map.of(), null, Map.of(), Map.of(), traits);
+                view, group, instance, "normal", words, Map.of(), null, List.of(), Map.of(),
+                traits);
     }
 
     private static ClusterView.Member member(String name) {

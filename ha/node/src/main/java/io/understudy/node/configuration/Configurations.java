@@ -90,7 +90,9 @@ public final class Configurations {
 
     /** Returns what knows from now on whose change went before something. */
     public RecentChanges recent(LongSupplier nanos) {
-        RecentChanges changes = new RecentChanges(groups(), Configurations::groups, nanos);
+        List<Document> known = new ArrayList<>(replicated.former());
+        replicated.current().ifPresent(known::add);
+        RecentChanges changes = new RecentChanges(known, Configurations::groups, nanos);
         replicated.listen(changes::learned);
         return changes;
     }

@@ -70,7 +70,7 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
     public void tell(InstanceName instance, Effect.Tell tell) {
         Map<String, Object> details = new HashMap<>(tell.details());
         if (FAILURES.contains(tell.code())) {
-            details.putAll(changes.before(instance));
+            details.putAll(changes.before(instance, tell.code(), details));
         }
         append(instance, tell.code().name(), tell.code().severity(tell.details()).name(), details);
     }

@@ -2,7 +2,6 @@ package io.understudy.node.status;
 
 import io.understudy.core.view.EventView;
 import io.understudy.node.face.Events;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
@@ -15,27 +14,17 @@ public final class EventTimes {
     private static final String CLUSTER = "";
     private static final String STOP = "stop ";
 
-    /** A service that fails again so soon does so for the same reason, on whichever node. */
-    private static final Duration SAME = Duration.ofMinutes(10);
-
     private final Map<String, Map<String, Instant>> newest = new HashMap<>();
     private final Map<String, Map<String, String>> stoppedBy = new HashMap<>();
 
-    /**
-     * Takes an event; those of an operator's request also by what was asked for, and the first of
-     * several that count the same as {@code CODE:first}. After a move the other node counts anew.
-     */
+    /** Takes an event; those of an operator's request also by what was asked for. */
     public synchronized void happened(EventView event) {
         Map<String, Instant> codes =
                 newest.computeIfAbsent(
                         event.instance() == null ? CLUSTER : event.instance(),
                         instance -> new HashMap<>());
         Instant time = OffsetDateTime.parse(event.time()).toInstant();
-        Instant before = codes.put(event.code(), time);
-        boolean first = event.details() != null && "1".equals(event.details().get("times"));
-        if (first && (before == null || Duration.between(before, time).compareTo(SAME) > 0)) {
-            codes.put(event.code() + ":first", time);
-        }
+        codes.put(event.code(), time);
         String asked = event.details() == null ? null : event.details().get("operation");
         if (asked != null) {
             codes.put(event.code() + ":" + asked.split(" ")[0], time);

@@ -67,6 +67,7 @@ public final class HeadlineFacts {
         InstanceName name = InstanceName.of(instance.name());
         long now = nanos.getAsLong();
         Map<String, Long> ages = new HashMap<>(ages(instance.name()));
+        ages.putAll(changes.observe(view, instance));
         Long well = lastWell.get(name);
         if (well != null) {
             ages.put(Observed.LAST_WELL, TimeUnit.NANOSECONDS.toMillis(now - well));
@@ -84,7 +85,7 @@ public final class HeadlineFacts {
                                         outages.unserved(name, now)
                                                 .map(TimeUnit.NANOSECONDS::toMillis)
                                                 .orElse(null),
-                                        changes.before(name),
+                                        changes.of(name),
                                         events.stoppedBy(instance.name()),
                                         sighting.traits())));
         Headline headline = all.get(0);

@@ -174,7 +174,7 @@ public final class HeadlineLines {
                 words.text("explain.why", words.sentence(headline.why())),
                 UnaryOperator.identity());
         wrapped(2, words.text("explain.next", words.sentence(headline.next())), style::strong);
-        if (headline.remedy() != null) {
+        if (headline.remedy() != null && !"next.start-service".equals(headline.next().key())) {
             lines.add("    " + style.strong(command(headline)));
         }
     }

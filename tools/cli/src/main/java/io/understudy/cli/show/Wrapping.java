@@ -3,9 +3,22 @@ package io.understudy.cli.show;
 import io.understudy.cli.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Breaks sentences into lines of a given width, at blanks where there are any. */
 public final class Wrapping {
+
+    /** A command in brackets or at the end of a text is one word, so that it can be pasted. */
+    private static final String COMMAND = "(?:understudy|systemctl) [ -'*-~]*[\\w'](?=[)）]|$)";
+
+    private static final Pattern WORD =
+            Pattern.compile(
+                    "(?<command>(?:[(（]|(?<=: |：))"
+                            + COMMAND
+                            + "[)）]?[,.，。]?)|\\S+?(?=\\s|$|(?:[(（]|(?<=：))"
+                            + COMMAND
+                            + ")");
 
     private Wrapping() {}
 
@@ -24,20 +37,22 @@ public final class Wrapping {
         List<String> lines = new ArrayList<>();
         int width = first;
         StringBuilder line = new StringBuilder();
-        for (String word : text.strip().split("\\s+")) {
-            String rest = word;
-            if (line.length() > 0 && Columns.width(line + " " + rest) > width) {
+        Matcher word = WORD.matcher(text.strip());
+        for (int end = 0; word.find(); end = word.end()) {
+            String rest = word.group();
+            String gap = word.start() > end ? " " : "";
+            if (line.length() > 0 && Columns.width(line + gap + rest) > width) {
                 lines.add(line.toString());
                 line.setLength(0);
                 width = others;
             }
-            while (Columns.width(rest) > width) {
+            while (word.group("command") == null && Columns.width(rest) > width) {
                 int taken = prefix(rest, width);
                 lines.add(rest.substring(0, taken));
                 rest = rest.substring(taken);
                 width = others;
             }
-            line.append(line.length() > 0 ? " " : "").append(rest);
+            line.append(line.length() > 0 ? gap : "").append(rest);
         }
         if (line.length() > 0) {
             lines.add(line.toString());

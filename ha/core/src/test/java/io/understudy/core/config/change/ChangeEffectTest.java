@@ -8,7 +8,6 @@ import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.config.parse.Checked;
-import io.understudy.core.instance.InstanceName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,11 +54,6 @@ class ChangeEffectTest {
 
     private static String interrupts(ChangeEffect effect) {
         return effect.kind().interrupts() ? "interrupts" : "waits";
-    }
-
-    private static List<String> parts(String before, String after, String instance) {
-        return ChangedParts.of(groups(before), groups(after))
-                .getOrDefault(InstanceName.of(instance), List.of());
     }
 
     @Test
@@ -109,14 +103,5 @@ class ChangeEffectTest {
         String second = one.replace("A]", "\"10.77.0.101/24 dev eth0\"]");
         assertEquals(List.of("DATABASE_WAITS nms nms waits"), effects(FILE, first));
         assertEquals(List.of(), effects(first, second));
-    }
-
-    @Test
-    void aChangeConcernsTheInstancesWhosePartsDiffer() {
-        String services = FILE.replace("\"run\", \"web\"", "\"run\", \"new\"");
-        assertEquals(List.of("services"), parts(FILE, services, "nms"));
-        assertEquals(List.of(), parts(FILE, services, "other"));
-        String timers = FILE.replace("stop-limit: 5s", "stop-limit: 40s");
-        assertEquals(List.of("timers"), parts(FILE, timers, "other"));
     }
 }
