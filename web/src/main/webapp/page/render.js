@@ -33,7 +33,7 @@ export function page(model) {
   return h("main", { id: "all", class: model.staleSeconds ? "old" : null },
     stale(model),
     operation(model),
-    alarm && banner(alarm, view.node, h("p", {}, h("a", { href: "alarms.html" }, t("alarms.open")))),
+    alarm && banner(alarm, h("p", {}, h("a", { href: "alarms.html" }, t("alarms.open")))),
     all.length === 0 ? nothingYet() : all.length > 1 && counts(all),
     all.length > 1 && found.length === 0 && !alarm && allWell(all.length),
     found.map((one) => matter(view, alarm && one.severity === "good" ? { ...one, next: NO_ADVICE } : one, model.evidence[one.instance.name])),

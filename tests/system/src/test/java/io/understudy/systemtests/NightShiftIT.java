@@ -1,5 +1,6 @@
 package io.understudy.systemtests;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -22,15 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Night-shift incidents 1 to 12 and a node that is cut off, each caused on a real pair: the first
  * lines of page, {@code status} and {@code explain} give the state, the start time, the cause and
- * the next step, which is then taken. Each ends with the pair healthy again; those about the
- * configuration come last, as for minutes every failure is reported with the change before it.
+ * the next step, whose command is then run as printed, on the other node where there is one. Each
+ * ends without an alarm.
  *
  * <p>{@link ServiceHealthIT} causes the incidents that need a running RADIUS server:
  *
  * <ul>
  *   <li>13, RADIUS hangs: {@code hungServiceIsReportedAndRestarted}
  *   <li>14, the nodes have different keys: {@code wrongKeyIsReportedAndTheAdviceFixesIt}
- *   <li>15, its port is in use on one node: {@code portInUseOnTheStandbyIsReportedWithItsLog}
+ *   <li>15, its port is in use on one node: {@code portInUseOnTheStandbyIsNamedAndTheAdviceFixesIt}
  * </ul>
  */
 @Tag("slow")
@@ -61,6 +63,11 @@ class NightShiftIT {
     static void whereThereIsABrowser() {
         assumeTrue(Browser.program().isPresent(), "this host has no Chromium");
         reader = new WokenReader(profiles);
+    }
+
+    @AfterEach
+    void theAlarmsClear(Cluster cluster) {
+        Advice.awaitNoAlarm(cluster);
     }
 
     @AfterAll
@@ -94,22 +101,27 @@ class NightShiftIT {
         cluster.bringHome();
         WokenReader.run(cluster, Layout.ALPHA, "service", "stop", Layout.INSTANCE, DESK, "--yes");
         String user = System.getProperty("user.name");
-        reader.reads(
-                "08-stopped-by-hand",
-                cluster,
-                Layout.ALPHA,
-                "service-stopped",
-                """
+        String next =
+                reader.reads(
+                        "08-stopped-by-hand",
+                        cluster,
+                        Layout.ALPHA,
+                        "service-stopped",
+                        """
                 Service ticket-desk of play is DOWN: %s stopped it on alpha.
-                Start ticket-desk when the work is finished.
+                Start ticket-desk when the work is finished: understudy service start play ticket-desk --node alpha
                 """
-                        .formatted(user),
-                """
+                                .formatted(user),
+                        """
                 play 的服务 ticket-desk 已中断：%s 在 alpha 上停止了它。
-                工作完成后请启动 ticket-desk。
+                工作完成后请启动 ticket-desk：understudy service start play ticket-desk --node alpha
                 """
-                        .formatted(user));
-        reader.page(cluster, Layout.ALPHA).click(".banner [data-do=START_SERVICE]");
+                                .formatted(user));
+        Advice.run(cluster, Layout.BETA, next);
+        Advice.awaitNoAlarm(cluster);
+
+        WokenReader.run(cluster, Layout.BETA, "service", "stop", Layout.INSTANCE, DESK);
+        reader.page(cluster, Layout.BETA).click(".banner [data-do=START_SERVICE]");
         cluster.awaitNormal();
     }
 
@@ -134,7 +146,7 @@ class NightShiftIT {
                         alpha 上的服务 ticket-desk 被强行终止（信号 9）。
                         请结束维护模式：随后实例会重启或故障转移。
                         """);
-        reader.does(cluster, Layout.ALPHA, next);
+        Advice.run(cluster, Layout.BETA, next);
         cluster.bringHome();
     }
 
@@ -158,7 +170,10 @@ class NightShiftIT {
                         因 alpha 上的数据库故障而移动。
                         不紧急：请在维护窗口回切到 alpha。
                         """);
-        reader.does(cluster, Layout.BETA, next);
+        String why = WokenReader.await(cluster, Layout.BETA, "waits-for-fallback").why().text();
+        String log = Advice.run(cluster, Layout.BETA, why);
+        assertTrue(log.contains("database system"), log);
+        Advice.run(cluster, Layout.ALPHA, next);
         cluster.awaitNormal();
     }
 
@@ -197,7 +212,7 @@ class NightShiftIT {
                 """
                 play is active on alpha without a standby: beta is unreachable, so new data has only one copy. If witness also fails, play stops.
                 Understudy is not running on beta.
-                Start Understudy on beta (…): systemctl start understudy-node
+                replace it (understudy invite beta --recover). Otherwise start Understudy on beta (…): systemctl start understudy-node
                 """,
                 """
                 play 正在 alpha 上运行，但没有备用节点：beta 不可达，新数据只有一份。如果 witness 也发生故障，play 就会中断。
@@ -212,11 +227,11 @@ class NightShiftIT {
                 "no-majority",
                 """
                 play is DOWN: beta, witness cannot be reached, and alpha must not run it alone.
-                Either one is enough to restore the majority, and no data is lost. Repair the network, or start Understudy on beta (…): systemctl start understudy-node
+                Either one is enough to restore the majority, and no data is lost. Repair the network, or start Understudy on witness at … (systemctl start understudy-witness) or on beta at …: systemctl start understudy-node
                 """,
                 """
                 play 已中断：无法连接 beta, witness，而 alpha 不得单独提供服务。
-                恢复其中任一成员即可重新构成多数，且不会丢失数据。请修复网络，或在 beta (…) 上启动 Understudy：systemctl start understudy-node
+                恢复其中任一成员即可重新构成多数，且不会丢失数据。请修复网络，或在 witness (…) 上启动 Understudy（systemctl start understudy-witness），或在 beta (…) 上启动：systemctl start understudy-node
                 """);
         cluster.startAll(List.of(Layout.BETA, Layout.WITNESS));
         cluster.awaitNormal();
@@ -233,7 +248,7 @@ class NightShiftIT {
                 Layout.BETA,
                 "home-back-soon",
                 """
-                play is active on beta; alpha failed and is restarting automatically.
+                play is active on beta; alpha failed and is restarting automatically. Until it is back, new data has only one copy.
                 The server process on alpha exited and is being restarted.
                 No action is needed.
                 """,
@@ -243,9 +258,9 @@ class NightShiftIT {
                 无需操作。
                 """);
         cluster.awaitWhole(Layout.BETA);
+        cluster.bringHome();
     }
 
-    /** The instance is still where the incident before has brought it, and so goes home. */
     @Test
     @Order(7)
     void theActiveServerHangs(Cluster cluster) throws Exception {
@@ -257,7 +272,7 @@ class NightShiftIT {
                 "10-active-hangs",
                 cluster,
                 other,
-                (active.equals(Layout.ALPHA) ? "home" : "standby") + "-back-soon",
+                "home-back-soon",
                 """
                 play is active on %s; %s failed and is restarting automatically.
                 The server process on %2$s hung; it was killed and is being restarted.
@@ -271,6 +286,9 @@ class NightShiftIT {
                 """
                         .formatted(other, active));
         cluster.awaitWhole(other);
+        assertEquals(
+                "It was moved because the server process on alpha hung.",
+                WokenReader.await(cluster, other, "waits-for-fallback").why().text());
         cluster.bringHome();
     }
 
@@ -287,14 +305,14 @@ class NightShiftIT {
                         "node-stopped",
                         """
                         play is DOWN: alpha was shut down without a handover.
-                        It starts automatically when alpha is back. To run it on beta until then, fail over.
+                        It starts automatically when alpha is back. To run it on beta until then, recover it.
                         """,
                         """
                         play 已中断：alpha 已关闭，且未进行切换。
-                        alpha 启动后它会自动恢复。若要在此期间由 beta 提供服务，请执行故障转移。
+                        alpha 启动后它会自动恢复。若要在此期间由 beta 提供服务，
                         """);
         assertTrue(alpha.awaitEnd(LIMIT).isPresent(), alpha::lastWords);
-        reader.does(cluster, Layout.BETA, next);
+        Advice.run(cluster, Layout.BETA, next);
         cluster.awaitServing(Layout.BETA, LIMIT);
         alpha.start();
         cluster.bringHome();
@@ -315,6 +333,8 @@ class NightShiftIT {
                 () -> Layout.NODES.stream().anyMatch(node -> isServed(cluster, node)));
         cluster.bringHome();
         cluster.node(Layout.ALPHA).awaitTold("OUTAGE", before + 1);
+        String what = WokenReader.await(cluster, Layout.ALPHA, "normal").what().text();
+        assertTrue(what.contains("An outage ended"), what);
         reader.readsEvent(
                 "12-all-killed",
                 cluster,
@@ -337,16 +357,20 @@ class NightShiftIT {
                         """
                         play keeps failing: its service fee-desk has failed … times.
                         Service fee-desk on alpha exited with status 3. See its log: understudy log play fee-desk
-                        li.wei changed the configuration … s ago (services). If that is the cause, roll back: understudy apply --previous
+                        li.wei changed the configuration … s ago (services[…]). If that is the cause, roll back: understudy config rollback …
                         """,
                         """
                         play 反复发生故障：其服务 fee-desk 已发生 … 次故障。
                         alpha 上的服务 fee-desk 以状态 3 退出。请查看其日志：understudy log play fee-desk
-                        li.wei 在此前 … 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
+                        li.wei 在此前 … 秒更改了配置（services[…]）。如果原因在此，请回滚：understudy config rollback …
                         """);
-        String log = WokenReader.run(cluster, Layout.ALPHA, "log", Layout.INSTANCE, "fee-desk");
+        String log =
+                Advice.run(
+                        cluster,
+                        Layout.BETA,
+                        Advice.await(cluster, Layout.BETA, "roll back").alarm().why().text());
         assertTrue(log.contains("cannot read table fees"), log);
-        reader.does(cluster, Layout.ALPHA, next);
+        Advice.run(cluster, Layout.BETA, next);
         cluster.bringHome();
     }
 
@@ -354,7 +378,8 @@ class NightShiftIT {
     @Order(11)
     void aColleagueAppliesAWrongConfiguration(Cluster cluster) throws Exception {
         String group = Files.readString(cluster.layout().groupFile());
-        cluster.apply(group.replace("cli.demo.TicketDesk", "cli.demo.TicketDisk"));
+        String broken = group.replace("cli.demo.TicketDesk", "cli.demo.TicketDisk");
+        cluster.apply(broken);
         reader.reads(
                 "11-change-not-in-effect",
                 cluster,
@@ -362,12 +387,18 @@ class NightShiftIT {
                 "change-waiting",
                 """
                 play is active on alpha; a change to ticket-desk is not in effect on alpha yet.
-                Before any move, undo the change (understudy apply --previous) or test it on alpha
+                li.wei changed services[ticket-desk].
+                Before any move, undo the change (understudy config rollback …), or restart the service … wrong settings cause an outage
                 """,
                 """
                 play 正在 alpha 上运行；对 ticket-desk 的更改尚未在 alpha 上生效。
-                在任何切换之前，请撤销更改（understudy apply --previous），或在 alpha 上验证
+                在任何切换之前，请撤销更改（understudy config rollback …），或在维护窗口重启该服务
                 """);
+        Advice.await(cluster, Layout.ALPHA, "undo the change").followOn(Layout.BETA);
+        Advice.awaitNoAlarm(cluster);
+
+        cluster.apply(broken);
+        WokenReader.await(cluster, Layout.ALPHA, "change-waiting");
         // A service goes on as it was started, until it fails for any reason.
         Host.signal("KILL", desk(cluster, Layout.ALPHA));
         String next =
@@ -379,14 +410,14 @@ class NightShiftIT {
                         """
                         play is DOWN: it failed, and no other node can take over.
                         Service ticket-desk on … exited with status 1. See its log: understudy log play ticket-desk
-                        li.wei changed the configuration … s ago (services). If that is the cause, roll back: understudy apply --previous
+                        li.wei changed the configuration … s ago (services[…]). If that is the cause, roll back: understudy config rollback …
                         """,
                         """
                         play 已中断：它发生故障，且没有其他节点能接管。
                         … 上的服务 ticket-desk 以状态 1 退出。请查看其日志：understudy log play ticket-desk
-                        li.wei 在此前 … 秒更改了配置（services）。如果原因在此，请回滚：understudy apply --previous
+                        li.wei 在此前 … 秒更改了配置（services[…]）。如果原因在此，请回滚：understudy config rollback …
                         """);
-        reader.does(cluster, Layout.ALPHA, next);
+        Advice.run(cluster, Layout.BETA, next);
         cluster.bringHome();
     }
 

@@ -198,13 +198,6 @@ final class WokenReader implements AutoCloseable {
         return page.value("document.querySelector('.banner')?.innerText ?? ''").asText();
     }
 
-    /** Runs a command as it was read, and requires that it works. */
-    void does(Cluster cluster, String node, String command) {
-        assertTrue(command.startsWith("understudy "), () -> "no command: " + command);
-        List<String> words = new ArrayList<>(List.of(command.split(" ")));
-        run(cluster, node, words.subList(1, words.size()).toArray(String[]::new));
-    }
-
     /**
      * Runs a command in this process: what is read passes, on a busy host before another process
      * has begun.

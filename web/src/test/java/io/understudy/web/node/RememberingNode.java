@@ -548,7 +548,7 @@ public final class RememberingNode
 
     @Override
     public boolean knows(InstanceName instance) {
-        return active(instance) || standby(instance);
+        return active(instance) || standby(instance) || instance.value().equals("radius");
     }
 
     @Override
