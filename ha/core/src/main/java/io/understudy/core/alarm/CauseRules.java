@@ -35,6 +35,11 @@ final class CauseRules {
                             "standby-unable not-rejoined degraded failed-mode writes-blocked",
                             "not-in-sync",
                             false),
+                    new Rule(
+                            "DATABASE_CONNECTIONS_EXHAUSTED DATABASE_DEGRADED writes-blocked degraded",
+                            "SERVICE_DATABASE_FAILING",
+                            false),
+                    new Rule("CLUSTER_BACKUP_FAILED", "CLUSTER_BACKUP_LATE", false),
                     new Rule("VOLUME_FAILED", "CHECK_FAILED AUDIT_FAILED", false),
                     new Rule("VOLUME_FAILED VOLUME_CRITICAL", "DISK_FILLING", true),
                     new Rule("COPY_FAILED COPY_DRILL_FAILED", "COPY_LATE", true));
