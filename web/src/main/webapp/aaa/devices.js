@@ -5,10 +5,10 @@ import { $, field, form, query, save, send } from "../page/form.js";
 import { loadState, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
-import { cell, head } from "../page/parts.js";
+import { badge, cell, head } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { ServerOrder, sortable } from "../page/sorting.js";
-import { number, t } from "../page/text.js";
+import { minute, number, t, word } from "../page/text.js";
 
 const SIGNED = ["auto", "yes", "no"];
 const model = { text: new URLSearchParams(location.search).get("find") ?? "", devices: null, total: 0, next: "", silent: null, problem: null };
@@ -28,17 +28,33 @@ function button(key, what, id = "", kind = "quiet") {
   return h("button", { type: "button", class: kind, "data-what": what, "data-id": id }, t(key));
 }
 
+/**
+ * Returns the content of the cell; the cause is a warning until a request succeeds.
+ * @param {Record<string, string>} client
+ */
+function lastFailure(client) {
+  if (!client.lastFailure) {
+    return ["–"];
+  }
+  const cause = word("aaa.failure", client.lastFailureCause);
+  const recovered = Date.parse(client.lastSuccess) > Date.parse(client.lastFailure);
+  return [minute(client.lastFailure), h("div", { class: "label" }, recovered ? cause : badge("warn", cause)),
+    client.lastFailureAddress !== client.address && h("div", { class: "label mono" }, client.lastFailureAddress)];
+}
+
 function devices() {
   const change = may("aaa.devices.change");
   return h("section", { class: "card", "aria-label": t("aaa.devices") },
     h("h2", {}, t("aaa.devices-count", { count: number(model.total) })),
     h("p", { class: "label" }, t("aaa.devices-why")),
     model.devices.length > 0 && sortable(h("table", {},
-      head("aaa.name", "aaa.address", "aaa.signed", ...(change ? ["aaa.do"] : [])),
+      head("aaa.name", "aaa.address", "aaa.signed", "aaa.last-success", "aaa.last-failure", ...(change ? ["aaa.do"] : [])),
       h("tbody", {}, model.devices.map((one) => h("tr", {},
         cell("aaa.name", one.name, one.note && h("div", { class: "label" }, one.note)),
         cell("aaa.address", h("span", { class: "mono" }, one.address), !one.hasSecret && h("div", { class: "because" }, t("aaa.no-secret"))),
         cell("aaa.signed", t(`aaa.signed-${one.signed}`)),
+        cell("aaa.last-success", one.lastSuccess ? minute(one.lastSuccess) : "–"),
+        cell("aaa.last-failure", ...lastFailure(one)),
         change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.id), button("aaa.remove", "remove", one.id))))))), order),
     h("p", { class: "actions" }, change && button("aaa.add-device", "add", "", "main"), model.next && button("aaa.more", "more"),
       change && model.total > 0 && button("aaa.export", "export")));

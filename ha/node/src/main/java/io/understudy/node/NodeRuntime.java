@@ -64,6 +64,7 @@ public final class NodeRuntime implements AutoCloseable {
             SplitSubsystem splits =
                     SplitSubsystem.create(context, executors, cluster, history, host, recoveries);
             host.start(context, cluster, recoveries);
+            recovery.checkTraffic(context, status.views());
             recovery.maintenance().start(executors.timer());
             history.load(executors.workers());
 

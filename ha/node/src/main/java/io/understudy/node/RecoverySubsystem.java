@@ -2,6 +2,7 @@ package io.understudy.node;
 
 import io.understudy.cluster.member.Peering;
 import io.understudy.core.config.group.GroupConfiguration;
+import io.understudy.core.instance.InstanceName;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.LeftCopies;
@@ -10,9 +11,14 @@ import io.understudy.node.recovery.DecisionThread;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Operations;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.node.service.BuiltInServices;
+import io.understudy.node.service.TrafficCheck;
+import io.understudy.node.status.ClusterViews;
 import io.understudy.storage.replica.Seeds;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The recovery loops of all instances, with maintenance mode and operators' requests. */
 record RecoverySubsystem(Recoveries recoveries, Maintenance maintenance, Requests requests) {
@@ -72,6 +78,25 @@ record RecoverySubsystem(Recoveries recoveries, Maintenance maintenance, Request
                         cluster.server(),
                         cluster.client());
         return new RecoverySubsystem(recoveries, maintenance, requests);
+    }
+
+    /** Raises alarms for the clients that the built-in services fail to serve. */
+    void checkTraffic(NodeContext context, ClusterViews views) {
+        TrafficCheck check =
+                new TrafficCheck(
+                        context.node().name().value(),
+                        this::builtInServices,
+                        instance -> TrafficCheck.Primary.in(views.view(new InstanceName(instance))),
+                        context.nanos());
+        context.checks().register("service-traffic", TrafficCheck.INTERVAL, check);
+    }
+
+    private Map<String, BuiltInServices> builtInServices() {
+        Map<String, BuiltInServices> all = new HashMap<>();
+        recoveries
+                .loops()
+                .forEach((name, loop) -> all.put(name.value(), loop.parts().builtInServices()));
+        return all;
     }
 
     /** Starts a loop for each configured instance and follows configuration changes. */

@@ -1,14 +1,25 @@
 package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
+import io.understudy.licences.client.AuthorityTrust;
+import io.understudy.licences.client.LicenceClient;
 import io.understudy.presence.bench.ChatSite;
 import io.understudy.testsupport.Timing;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,10 +29,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -53,6 +67,10 @@ class ServiceHealthIT {
     /** The other scenarios on this cluster have left rows that are encrypted with this key. */
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
+    private static final String UNSERVED = "RADIUS_CLIENT_UNSERVED";
+    private static final String DATABASE_FAILING = "SERVICE_DATABASE_FAILING";
+    private static final String DEVICE_SECRET = "the-secret-of-the-device";
+
     private static final List<String> ALERTS = new CopyOnWriteArrayList<>();
 
     private static Cluster cluster;
@@ -67,7 +85,7 @@ class ServiceHealthIT {
         files = cluster.layout().directory().resolve("health");
         new ChatSite(files);
         install();
-        writeSettings(URI.create(cluster.layout().serviceUrl()).getHost());
+        writeSettings(virtualAddress());
         cluster.apply(group(""));
         awaitHealthy();
         send(
@@ -169,6 +187,201 @@ class ServiceHealthIT {
     }
 
     @Test
+    void wrongSecretRaisesAnAlarmWhoseAdviceClearsIt() throws IOException {
+        long pid = service("radius").orElseThrow().pid();
+        send(
+                "POST",
+                "aaa/devices",
+                "{'address': '127.200.0.2', 'name': 'floor-2', 'secret': 'an outdated secret'}");
+        InputStream terminal = System.in;
+        try {
+            JsonNode alarm =
+                    Await.value(
+                            "the standby lists the alarm",
+                            LIMIT,
+                            () -> {
+                                assertFalse(isAnswered("127.200.0.2"));
+                                return alarms(UNSERVED).stream().findFirst();
+                            });
+            awaitReport("floor-2", "WARN", "different shared secret");
+            String next = alarm.at("/next/text").asText();
+            System.setIn(new ByteArrayInputStream(DEVICE_SECRET.getBytes(StandardCharsets.UTF_8)));
+            WokenReader.run(
+                    cluster, Layout.BETA, next.replaceFirst(".*: understudy ", "").split(" "));
+
+            Await.until(
+                    "the client is served and the alarm clears",
+                    LIMIT,
+                    () -> isAnswered("127.200.0.2") && alarms(UNSERVED).isEmpty());
+            for (String node : Layout.NODES) {
+                PartServices.await(
+                        cluster.node(node),
+                        "aaa/devices?text=floor-2",
+                        LIMIT,
+                        list -> list.at("/devices/0/lastSuccess").isTextual());
+                assertTrue(
+                        WokenReader.run(cluster, node, "aaa", "clients", "list", "floor-2")
+                                .contains("WRONG_SECRET"));
+            }
+            assertEquals(pid, service("radius").orElseThrow().pid());
+        } finally {
+            System.setIn(terminal);
+            PartServices.query(cluster.layout(), "DELETE FROM nas WHERE shortname = 'floor-2'");
+        }
+    }
+
+    @Test
+    void floodOfAStrangerRaisesNoAlarmAndRestartsNothing() throws IOException {
+        long pid = service("radius").orElseThrow().pid();
+        DatagramPacket packet =
+                new DatagramPacket(
+                        new byte[40], 40, new InetSocketAddress(virtualAddress(), 24052));
+        try (DatagramSocket stranger =
+                new DatagramSocket(new InetSocketAddress("127.200.0.3", 0))) {
+            for (int second = 0; second < 16; second++) {
+                for (int i = 0; i < 6_000; i++) {
+                    stranger.send(packet);
+                }
+                assertFalse(isAnswered("127.200.0.3"));
+                assertEquals(List.of(), alarms(UNSERVED));
+            }
+        }
+        assertEquals(pid, service("radius").orElseThrow().pid());
+    }
+
+    @Test
+    void eachServiceReportsAMissingTableUntilItIsBack() {
+        List<String> tables =
+                List.of(
+                        "understudy_session_order",
+                        "understudy_device_group",
+                        "understudy_licence_setting",
+                        "understudy_presence_server");
+        tables.forEach(table -> rename(table, table + "_aside"));
+        try {
+            Await.until(
+                    "each service has an alarm",
+                    LIMIT,
+                    () -> alarms(DATABASE_FAILING).toString(),
+                    () ->
+                            alarms(DATABASE_FAILING).stream()
+                                    .filter(
+                                            one ->
+                                                    one.at("/why/text")
+                                                            .asText()
+                                                            .contains("does not exist"))
+                                    .map(one -> one.get("object").asText())
+                                    .toList()
+                                    .containsAll(SERVICES));
+            Timing.recordSince("alarms for the services' missing tables", faultAt, AIM);
+        } finally {
+            tables.forEach(table -> rename(table + "_aside", table));
+        }
+        Await.until(
+                "the alarms clear",
+                LIMIT,
+                () -> alarms(DATABASE_FAILING).toString(),
+                () -> alarms(DATABASE_FAILING).isEmpty());
+        assertNotEquals(
+                "0",
+                PartServices.query(
+                        cluster.layout(),
+                        "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'understudy-ejabberd'"));
+    }
+
+    @Test
+    void movesRaiseNoDatabaseAlarmAndLicenceReportsContinue() throws Exception {
+        LicenceClient product = registerProduct();
+        for (String move : List.of("switchover", "fallback")) {
+            CompletableFuture<Void> moved =
+                    CompletableFuture.runAsync(
+                            () -> {
+                                cluster.act(move);
+                                cluster.awaitWhole(
+                                        move.equals("switchover") ? Layout.BETA : Layout.ALPHA);
+                                Await.pass(AIM);
+                            });
+            long longest = 0;
+            while (!moved.isDone()) {
+                long start = System.nanoTime();
+                product.report(1);
+                longest = Math.max(longest, System.nanoTime() - start);
+                assertEquals(List.of(), alarms(DATABASE_FAILING));
+                Await.pass(Duration.ofMillis(250));
+            }
+            moved.join();
+            Timing.record(
+                    "longest licence report in a " + move,
+                    Duration.ofNanos(longest),
+                    Duration.ofSeconds(3));
+        }
+        product.leave();
+    }
+
+    private static LicenceClient registerProduct() throws Exception {
+        JsonNode address = send("GET", "licences/address", null);
+        String account =
+                send("POST", "licences/accounts", "{'name': 'health'}").at("/account/id").asText();
+        String token =
+                send("POST", "licences/accounts/" + account + "/tokens", "{'days': 1, 'most': 1}")
+                        .get("token")
+                        .asText();
+        LicenceClient product =
+                new LicenceClient(
+                        AuthorityTrust.client(address.get("authority").asText()),
+                        files.resolve("product"),
+                        "health",
+                        Clock.systemUTC());
+        product.register("https://" + virtualAddress() + ":24054", token, "Router", "1");
+        return product;
+    }
+
+    private static void rename(String table, String to) {
+        PartServices.query(cluster.layout(), "ALTER TABLE " + table + " RENAME TO " + to);
+    }
+
+    private static String virtualAddress() {
+        return URI.create(cluster.layout().serviceUrl()).getHost();
+    }
+
+    private static List<JsonNode> alarms(String code) {
+        List<JsonNode> found = new ArrayList<>();
+        PartServices.await(cluster.node(Layout.BETA), "alarms", LIMIT, any -> true)
+                .get("alarms")
+                .forEach(found::add);
+        found.removeIf(one -> !one.get("code").asText().equals(code));
+        return found;
+    }
+
+    /** Sends one signed login with radclient, and waits for a second. */
+    private static boolean isAnswered(String from) {
+        try {
+            Process radclient =
+                    new ProcessBuilder(
+                                    "radclient",
+                                    "-r1",
+                                    "-t1",
+                                    virtualAddress() + ":24052",
+                                    "auth",
+                                    DEVICE_SECRET)
+                            .redirectErrorStream(true)
+                            .start();
+            try (Writer input = radclient.outputWriter(StandardCharsets.UTF_8)) {
+                input.write(
+                        "User-Name = ann, User-Password = x, Message-Authenticator = 0x00, Packet-Src-IP-Address = "
+                                + from
+                                + "\n");
+            }
+            String output =
+                    new String(radclient.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertTrue(output.contains("Sent Access-Request"), output);
+            return output.contains("Received Access-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
     void radiusThatCannotRestartMovesTheInstanceOnce() throws IOException {
         cluster.apply(group("").replace("failover: manual", "failover: automatic"));
         Path settings = files.resolve("radius.properties");
@@ -183,6 +396,16 @@ class ServiceHealthIT {
             assertEquals(
                     "CRITICAL_SERVICE_DOWN", cluster.instance(Layout.BETA).orElseThrow().reason());
             assertEquals("FAILED", service("radius").orElseThrow().condition());
+            String log =
+                    WokenReader.run(
+                            cluster,
+                            Layout.ALPHA,
+                            "log",
+                            Layout.INSTANCE,
+                            "radius",
+                            "--node",
+                            Layout.ALPHA);
+            assertTrue(log.contains("Correct the path after --config"), log);
         } finally {
             if (Files.exists(aside)) {
                 Files.move(aside, settings);
@@ -294,10 +517,12 @@ class ServiceHealthIT {
         send("POST", "instances/" + Layout.INSTANCE + "/services/" + name + "/restart", "{}");
     }
 
-    private static void send(String method, String path, String json) throws IOException {
+    private static JsonNode send(String method, String path, String json) throws IOException {
         NodeApi.Answer answer =
-                cluster.node(Layout.ALPHA).part(method, path, json.replace('\'', '"'));
+                cluster.node(Layout.ALPHA)
+                        .part(method, path, json == null ? null : json.replace('\'', '"'));
         assertEquals(2, answer.status() / 100, answer::body);
+        return new JsonMapper().readTree(answer.body());
     }
 
     /** Installs the launcher without sources, so that it builds nothing. */

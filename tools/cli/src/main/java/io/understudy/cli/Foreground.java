@@ -10,6 +10,9 @@ import io.understudy.part.health.MonitoredService;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,11 +63,20 @@ public final class Foreground {
         } catch (IllegalArgumentException e) {
             throw console.failure(ExitCode.FAILED, name + ".settings", config, e.getMessage());
         } catch (IOException e) {
-            throw console.failure(exitStatus(e, console), name + ".failed", config, e);
+            throw console.failure(exitStatus(e, console), failureKey(name, config, e), config, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.FAILED;
         }
+    }
+
+    private static String failureKey(String name, Path config, IOException failure) {
+        if (!Files.isReadable(config) || Files.isDirectory(config)) {
+            return "daemon.no-config";
+        }
+        return failure instanceof NoSuchFileException || failure instanceof AccessDeniedException
+                ? "daemon.no-file"
+                : name + ".failed";
     }
 
     /** Only a node gets the special status; scripts rely on the documented ones. */

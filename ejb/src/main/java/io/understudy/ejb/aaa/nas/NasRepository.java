@@ -1,6 +1,8 @@
 package io.understudy.ejb.aaa.nas;
 
 import io.understudy.aaa.packet.AddressRange;
+import io.understudy.aaa.traffic.ActivityRepository;
+import io.understudy.aaa.traffic.ClientActivity;
 import io.understudy.ejb.management.AddressSortKey;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Jdbc;
@@ -104,6 +106,20 @@ public class NasRepository {
                             nas.values().view(null), transactions.get(Long.toString(nas.id()))));
         }
         return versions;
+    }
+
+    /** Returns the entries with their last success and last failure. */
+    public List<NetworkDevice> withActivity(List<NetworkDevice> entries) throws ServiceException {
+        List<Long> ids = entries.stream().map(NetworkDevice::id).toList();
+        Map<String, ClientActivity> activity =
+                Jdbc.run(entityManager, connection -> ActivityRepository.find(connection, ids));
+        return entries.stream()
+                .map(
+                        nas ->
+                                nas.with(
+                                        activity.getOrDefault(
+                                                Long.toString(nas.id()), ClientActivity.NONE)))
+                .toList();
     }
 
     /** Passes all entries to an action in order of name, without holding them in memory. */

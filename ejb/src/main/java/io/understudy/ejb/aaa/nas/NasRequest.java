@@ -1,5 +1,6 @@
 package io.understudy.ejb.aaa.nas;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -12,6 +13,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param version the version that was edited; null to overwrite any version
  */
 @Schema(name = "DeviceOrder")
+// Scripts and earlier commands send a listed entry back, without the fields that they know to drop.
+@JsonIgnoreProperties({"lastSuccess", "lastFailure", "lastFailureCause", "lastFailureAddress"})
 public record NasRequest(
         String address,
         String name,

@@ -36,7 +36,7 @@ public class NasService {
         int offset = after.matches("\\d{1,9}") ? Integer.parseInt(after) : 0;
         long total = repository.count(text);
         return new NetworkDevices(
-                views(repository.search(text, order, offset, limit)),
+                repository.withActivity(views(repository.search(text, order, offset, limit))),
                 total,
                 offset + limit < total ? Integer.toString(offset + limit) : "");
     }

@@ -97,6 +97,18 @@ public record NasValues(
     }
 
     NetworkDevice view(String version) {
-        return new NetworkDevice(id, address, name, kind, signed, !secret.isEmpty(), note, version);
+        return new NetworkDevice(
+                id,
+                address,
+                name,
+                kind,
+                signed,
+                !secret.isEmpty(),
+                note,
+                version,
+                null,
+                null,
+                null,
+                null);
     }
 }

@@ -6,6 +6,7 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
+import io.understudy.host.port.PortOwner;
 import io.understudy.node.service.ProbeResult.Outcome;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -30,9 +31,6 @@ final class BuiltInBody implements ServiceBody {
     /** A silent process that uses CPU time gets this long: a restart only adds to a host's load. */
     private static final Duration BUSY_LIMIT = Duration.ofSeconds(30);
 
-    /** Earlier releases never open the endpoint, so it is not awaited for longer than this. */
-    private static final Duration ENDPOINT_WAIT = Duration.ofSeconds(20);
-
     /** The link between two services follows their starts with a delay. */
     private static final Duration PEER_GRACE = Duration.ofSeconds(3);
 
@@ -49,6 +47,7 @@ final class BuiltInBody implements ServiceBody {
     private volatile long started;
     private volatile long lastResponse;
     private volatile boolean answered;
+    private volatile boolean servesWithoutEndpoint;
     private volatile OptionalLong peerUnreachableSince = OptionalLong.empty();
 
     BuiltInBody(
@@ -69,11 +68,12 @@ final class BuiltInBody implements ServiceBody {
 
     @Override
     public void start(Epoch asOf) throws IOException, InterruptedException {
-        process.kill();
+        kill();
         client.reset();
         pair.setKeyFingerprint(service.name(), "");
         started = nanos.getAsLong();
         lastResponse = started;
+        servesWithoutEndpoint = false;
         process.start(asOf);
     }
 
@@ -103,10 +103,24 @@ final class BuiltInBody implements ServiceBody {
                 .orElse(Duration.ZERO);
     }
 
+    /**
+     * A service opens its endpoint before any other socket. One that has other sockets and no
+     * endpoint is of an early release, or was started without the node's environment.
+     */
     private ProbeResult withoutEndpoint() {
-        return recognized && hasRunLessThan(ENDPOINT_WAIT)
-                ? ProbeResult.of(Outcome.NOT_READY, Phrase.of("heard.health-starting"))
-                : ProbeResult.GOOD;
+        if (servesWithoutEndpoint || !(recognized || answered)) {
+            return ProbeResult.GOOD;
+        }
+        // This counts from the next probe on, as the endpoint may have opened just now.
+        servesWithoutEndpoint =
+                process.processes().stream().mapToInt(PortOwner::countSockets).sum() > 1;
+        return starting(Phrase.of("heard.health-starting"));
+    }
+
+    private ProbeResult starting(Phrase state) {
+        return hasRunLessThan(timers.startLimit())
+                ? ProbeResult.of(Outcome.NOT_READY, state)
+                : ProbeResult.bad(Phrase.of("heard.not-in-time", timers.startLimit().toSeconds()));
     }
 
     private boolean hasRunLessThan(Duration time) {
@@ -116,6 +130,7 @@ final class BuiltInBody implements ServiceBody {
     private ProbeResult evaluate(HealthClient.Response response) {
         answered = true;
         pair.setKeyFingerprint(service.name(), response.keyFingerprint());
+        pair.setFaults(service.name(), response.faults());
         HealthClient.Result health = response.health();
         boolean unreachable = isPeerUnreachable(health);
         return switch (health.status()) {
@@ -123,12 +138,7 @@ final class BuiltInBody implements ServiceBody {
             case "DEGRADED" -> working(Optional.of(health.phrase()));
             case "PEER_UNREACHABLE" ->
                     working(unreachable ? Optional.of(health.phrase()) : Optional.empty());
-            case "STARTING" ->
-                    hasRunLessThan(timers.startLimit())
-                            ? ProbeResult.of(Outcome.NOT_READY, health.phrase())
-                            : ProbeResult.bad(
-                                    Phrase.of(
-                                            "heard.not-in-time", timers.startLimit().toSeconds()));
+            case "STARTING" -> starting(health.phrase());
             case "WAITING" -> ProbeResult.of(Outcome.NOT_READY, health.phrase());
             case "BLOCKED" -> ProbeResult.of(Outcome.BLOCKED, health.phrase());
             default -> ProbeResult.bad(health.phrase());
@@ -166,7 +176,13 @@ final class BuiltInBody implements ServiceBody {
 
     @Override
     public Optional<Phrase> ended() {
-        return process.ended().map(this::withCause);
+        Optional<Phrase> ending = process.ended();
+        ending.ifPresent(any -> clearFaults());
+        return ending.map(this::withCause);
+    }
+
+    private void clearFaults() {
+        pair.setFaults(service.name(), List.of());
     }
 
     private Phrase withCause(Phrase ending) {
@@ -199,12 +215,14 @@ final class BuiltInBody implements ServiceBody {
     @Override
     public void stop(Epoch asOf, Duration limit) throws IOException, InterruptedException {
         process.stop(asOf, limit);
+        clearFaults();
         pair.setKeyFingerprint(service.name(), "");
     }
 
     @Override
     public void kill() throws InterruptedException {
         process.kill();
+        clearFaults();
     }
 
     @Override

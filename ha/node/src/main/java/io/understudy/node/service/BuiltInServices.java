@@ -16,6 +16,7 @@ public final class BuiltInServices {
     static final List<String> COMMANDS = List.of("radius", "devices", "licences", "presence");
 
     private final Map<String, String> keyFingerprints = new ConcurrentHashMap<>();
+    private final Map<String, List<ReportedFault>> faults = new ConcurrentHashMap<>();
     private volatile List<ClusterView.Service> atPeer = List.of();
 
     /** Returns whether the start command itself, not a script around it, runs such a service. */
@@ -52,5 +53,14 @@ public final class BuiltInServices {
 
     Optional<ClusterView.Service> atPeer(String service) {
         return atPeer.stream().filter(one -> one.name().equals(service)).findFirst();
+    }
+
+    void setFaults(String service, List<ReportedFault> reported) {
+        faults.compute(service, (name, old) -> reported.isEmpty() ? null : reported);
+    }
+
+    /** Returns the faults that the running services on this node reported last, by service. */
+    Map<String, List<ReportedFault>> faults() {
+        return Map.copyOf(faults);
     }
 }

@@ -117,11 +117,37 @@ class BuiltInBodyTest {
     }
 
     @Test
-    void serviceOfAnEarlierReleaseIsAwaitedOnlyForAWhile() throws Exception {
+    void serviceThatNeverAnswersIsStartingUntilTheStartLimit() throws Exception {
         BuiltInBody body = start("/opt/understudy/bin/understudy", "presence");
 
         assertEquals(Outcome.NOT_READY, lookAfter(body, 1).outcome());
-        assertEquals(ProbeResult.GOOD, lookAfter(body, 20));
+        assertEquals(Outcome.NOT_READY, lookAfter(body, 28).outcome());
+        assertEquals(Outcome.BAD, lookAfter(body, 2).outcome());
+    }
+
+    @Test
+    void serviceOfAnEarlyReleaseIsGoodOnceItHasOpenedItsPorts() throws Exception {
+        BuiltInBody body = start("/opt/understudy/bin/understudy", "radius");
+        process.pids = List.of(ProcessHandle.current().pid());
+        try (ServerSocket second = new ServerSocket()) {
+            second.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            lookAfter(body, 1);
+            assertEquals(ProbeResult.GOOD, lookAfter(body, 60));
+        }
+    }
+
+    @Test
+    void faultsLeaveTheServiceGoodAndEndWithIt() throws Exception {
+        BuiltInBody body = start("understudy", "radius");
+        respond("'status':'HEALTHY','problem':'','values':[]");
+        response =
+                "{'faults':[{'kind':'CLIENT','object':'hall'}],".replace('\'', '"')
+                        + response.substring(1);
+
+        assertEquals(ProbeResult.GOOD, lookAfter(body, 1));
+        assertEquals("hall", pair.faults().get("chat").get(0).object());
+        body.kill();
+        assertEquals(Map.of(), pair.faults());
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.understudy.part.control.ControlServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,7 +20,7 @@ public final class HealthEndpoint implements Closeable {
     private volatile Optional<MonitoredService> service = Optional.empty();
 
     /** The response body. {@code keyFingerprint} is empty without a key. */
-    record Response(Health health, String keyFingerprint) {}
+    record Response(Health health, String keyFingerprint, List<ServiceFault> faults) {}
 
     /** Starts to listen, and writes the port to {@code file}. */
     public HealthEndpoint(Path file) throws IOException {
@@ -39,12 +40,18 @@ public final class HealthEndpoint implements Closeable {
     }
 
     private synchronized Response respond() {
-        return service.map(one -> new Response(one.checkHealth(), one.keyFingerprint().orElse("")))
+        return service.map(
+                        one ->
+                                new Response(
+                                        one.checkHealth(),
+                                        one.keyFingerprint().orElse(""),
+                                        one.faults()))
                 .orElseGet(
                         () ->
                                 new Response(
                                         Health.of(Health.Status.STARTING, "heard.health-starting"),
-                                        ""));
+                                        "",
+                                        List.of()));
     }
 
     @Override

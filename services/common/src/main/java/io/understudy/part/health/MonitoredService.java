@@ -1,6 +1,7 @@
 package io.understudy.part.health;
 
 import java.io.Closeable;
+import java.util.List;
 import java.util.Optional;
 
 /** A built-in service that has started, as its node monitors it. */
@@ -14,4 +15,7 @@ public interface MonitoredService extends Closeable {
 
     /** Returns the {@link KeyFingerprint} of the key that both nodes must share, if it has one. */
     Optional<String> keyFingerprint();
+
+    /** Returns the work that is failing now. Does not block. */
+    List<ServiceFault> faults();
 }

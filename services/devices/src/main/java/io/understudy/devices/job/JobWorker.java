@@ -8,6 +8,8 @@ import io.understudy.devices.job.JobBook.Open;
 import io.understudy.devices.job.JobBook.Work;
 import io.understudy.devices.store.SealedSettings;
 import io.understudy.os.threads.Threads;
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
 import java.sql.SQLException;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +52,7 @@ public final class JobWorker implements Closeable {
     private static final Duration FORMER_WORKER = Duration.ofSeconds(8);
 
     private final WritableCopy copy;
+    private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
     private final SealedSettings seal;
     private final DeviceTargets targets;
     private final Supplier<DeviceWork> crews;
@@ -108,8 +112,10 @@ public final class JobWorker implements Closeable {
                             lead(book);
                             break;
                         }
+                        status.succeeded();
                     } while (book.isOpen() && !isClosing());
                 } catch (SQLException e) {
+                    status.failed(e);
                     String why = firstLine(e);
                     if (!why.equals(told)) {
                         LOG.log(
@@ -161,6 +167,7 @@ public final class JobWorker implements Closeable {
                     changing |= job.kind().changes();
                 }
                 book.commit();
+                status.succeeded();
             }
         } finally {
             leading = false;
@@ -389,5 +396,10 @@ public final class JobWorker implements Closeable {
     public void close() {
         closing.countDown();
         Threads.join(thread, 10_000);
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    public Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

@@ -1,13 +1,16 @@
 package io.understudy.devices.server;
 
 import io.understudy.devices.store.SealedSettings;
+import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.Health;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.Connections;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 
 /**
  * Checks that the service can do what every request and job begins with: read device credentials
@@ -24,6 +27,7 @@ final class DeviceHealth {
     private final Connections connections;
     private final SealedSettings seal;
     private final Path keyFile;
+    private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
     private volatile Health latest = Health.of(Health.Status.WAITING, "heard.health-no-data");
 
     DeviceHealth(Connections connections, SealedSettings seal, Path keyFile) {
@@ -36,11 +40,13 @@ final class DeviceHealth {
         return latest;
     }
 
-    /** Repeats the check. The node reports a lost database itself, so that changes nothing here. */
+    /** Repeats the check. A database error is a fault, and leaves the last result as it is. */
     void refresh() {
         try {
             latest = connections.read(this::check);
+            status.succeeded();
         } catch (SQLException e) {
+            status.failed(e);
             LOG.log(System.Logger.Level.DEBUG, "the health check found no database", e);
         }
     }
@@ -56,5 +62,10 @@ final class DeviceHealth {
             }
         }
         return Health.ofSecrets(keyFile, unreadable, total);
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

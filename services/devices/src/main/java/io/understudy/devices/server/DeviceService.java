@@ -17,6 +17,7 @@ import io.understudy.part.control.ControlServer;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.PartDatabase;
@@ -53,6 +54,7 @@ public final class DeviceService implements MonitoredService {
     private final SecureRandom random = new SecureRandom();
     private final Deque<Closeable> open = new ArrayDeque<>();
     private DeviceHealth health;
+    private JobWorker worker;
     private String keyFingerprint;
 
     /**
@@ -85,7 +87,7 @@ public final class DeviceService implements MonitoredService {
         DeviceTargets targets = new DeviceTargets(seal);
         DeviceVisits visits = new DeviceVisits(templates, PushLimits.USUAL, random);
         open.push(visits::close);
-        JobWorker worker =
+        worker =
                 new JobWorker(
                         DeviceTables.writable(place),
                         seal,
@@ -144,6 +146,11 @@ public final class DeviceService implements MonitoredService {
     @Override
     public Health checkHealth() {
         return health.latest();
+    }
+
+    @Override
+    public List<ServiceFault> faults() {
+        return health.fault().or(worker::fault).stream().toList();
     }
 
     @Override

@@ -47,6 +47,11 @@ public final class ProductPorts implements Closeable {
         this.threads = new ProductThreads(THREADS, WAITING, System::nanoTime);
     }
 
+    /** Returns a count that grows while requests wait behind slow clients. */
+    public long crowdedCount() {
+        return threads.crowdedCount();
+    }
+
     /** Listens at an address for good. */
     public synchronized void listen(String address) throws IOException {
         HttpsServer server = HttpsServer.create();

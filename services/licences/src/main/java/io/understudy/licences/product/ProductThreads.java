@@ -34,6 +34,7 @@ final class ProductThreads extends Filter implements Executor, Closeable {
     private final ThreadPoolExecutor threads;
     private final Closeable looks;
     private final Map<Thread, Turn> turns = new HashMap<>();
+    private long crowded;
 
     private record Turn(Thread thread, long began, boolean waitsForProduct) {}
 
@@ -71,8 +72,16 @@ final class ProductThreads extends Filter implements Executor, Closeable {
                 Thread.currentThread(), (thread, turn) -> new Turn(thread, turn.began(), waits));
     }
 
+    synchronized long crowdedCount() {
+        return crowded;
+    }
+
     /** An interrupt closes the connection that its thread reads or writes. */
     private synchronized void makeRoom() {
+        if (!threads.getQueue().isEmpty()
+                && turns.values().stream().anyMatch(Turn::waitsForProduct)) {
+            crowded++;
+        }
         long now = nanos.getAsLong();
         turns.values().stream()
                 .filter(turn -> turn.waitsForProduct() && now - turn.began() > PATIENCE.toNanos())

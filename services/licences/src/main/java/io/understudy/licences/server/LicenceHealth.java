@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -51,14 +52,18 @@ final class LicenceHealth {
         };
     }
 
-    Health check() {
+    /**
+     * Sends the request. While {@code crowded} grows, clients hold the threads and the server is
+     * not hung.
+     */
+    Health check(LongSupplier crowded) {
         if (certificate.getServerAliases("EC", null).length == 0) {
             return Health.of(Health.Status.WAITING, "heard.health-no-data");
         }
-        long before = requests.get();
+        long before = requests.get() + crowded.getAsLong();
         Optional<InetSocketAddress> silent =
                 PortProbe.findSilent(targets, port, TIMEOUT, this::send);
-        return silent.isEmpty() || requests.get() != before
+        return silent.isEmpty() || requests.get() + crowded.getAsLong() != before
                 ? Health.HEALTHY
                 : PortProbe.noAnswer(Health.Status.HUNG, silent.get());
     }

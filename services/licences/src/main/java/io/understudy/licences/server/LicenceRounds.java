@@ -7,6 +7,8 @@ import io.understudy.licences.pair.PairLicences;
 import io.understudy.licences.store.LicenceLines;
 import io.understudy.licences.view.LicensedHost;
 import io.understudy.part.control.ServiceException;
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.Connections;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
@@ -15,6 +17,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The work that nobody asks for. A round that fails says so once, and is tried again. */
@@ -29,6 +32,9 @@ final class LicenceRounds {
     private final LicensedHost host;
     private final Clock clock;
     private final Map<String, String> said = new ConcurrentHashMap<>();
+    private final DatabaseStatus certificateStatus = DatabaseStatus.ofPeriodicTask();
+    private final DatabaseStatus expiryStatus = DatabaseStatus.ofPeriodicTask();
+    private final DatabaseStatus centreStatus = DatabaseStatus.ofPeriodicTask();
     private volatile boolean begun;
     private volatile boolean wrongKey;
     private Instant tidied = Instant.EPOCH;
@@ -57,6 +63,7 @@ final class LicenceRounds {
     void keep(ShownCertificate certificate) {
         attempt(
                 "products cannot be answered",
+                certificateStatus,
                 () -> {
                     if (!begun) {
                         // A line brings the tables.
@@ -104,6 +111,7 @@ final class LicenceRounds {
         if (Duration.between(tidied, now).abs().compareTo(TIDY_EVERY) >= 0) {
             attempt(
                     "registrations and periods of grace are not looked at",
+                    expiryStatus,
                     () -> {
                         connections.change(
                                 c -> {
@@ -117,6 +125,7 @@ final class LicenceRounds {
         }
         attempt(
                 "the centre is not synchronised",
+                centreStatus,
                 () -> {
                     if (line.change(components.centre()::isDue)) {
                         call.now();
@@ -124,11 +133,28 @@ final class LicenceRounds {
                 });
     }
 
-    private void attempt(String what, Round round) {
+    /** On the standby, which does not retry what failed while it was active. */
+    void standBy() {
+        expiryStatus.succeeded();
+        centreStatus.succeeded();
+    }
+
+    /** Returns why a round fails in the database, if one does. Any thread. */
+    Optional<ServiceFault> fault() {
+        return certificateStatus.fault().or(expiryStatus::fault).or(centreStatus::fault);
+    }
+
+    private void attempt(String what, DatabaseStatus status, Round round) {
         try {
             round.run();
             said.remove(what);
+            status.succeeded();
         } catch (SQLException | ServiceException | GeneralSecurityException e) {
+            if (e instanceof SQLException) {
+                status.failed(e);
+            } else {
+                status.succeeded();
+            }
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             if (!why.equals(said.put(what, why))) {
                 LOG.log(System.Logger.Level.WARNING, "{0}: {1}; it is tried again", what, why);

@@ -19,6 +19,7 @@ import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
 import io.understudy.part.health.ProbeTargets;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.PartDatabase;
@@ -53,6 +54,7 @@ public final class LicenceService implements MonitoredService {
 
     private final Deque<Closeable> open = new ArrayDeque<>();
     private Supplier<Health> health;
+    private Supplier<Optional<ServiceFault>> databaseFault;
     private String keyFingerprint;
 
     /**
@@ -118,7 +120,9 @@ public final class LicenceService implements MonitoredService {
         keyFingerprint = components.keys().keyFileFingerprint();
         Health wrongKey =
                 Health.of(Health.Status.BLOCKED, "heard.health-wrong-key", settings.keyFile());
-        health = () -> rounds.hasWrongKey() ? wrongKey : probe.check();
+        health = () -> rounds.hasWrongKey() ? wrongKey : probe.check(ports::crowdedCount);
+        databaseFault =
+                () -> rounds.fault().or(() -> lines.fault().filter(any -> active.getAsBoolean()));
         kept(RepeatedWork.every(ROUND, "licence-certificate", () -> rounds.keep(certificate)));
         kept(
                 RepeatedWork.every(
@@ -128,6 +132,8 @@ public final class LicenceService implements MonitoredService {
                             lines.closeIdle();
                             if (active.getAsBoolean()) {
                                 rounds.serve(call);
+                            } else {
+                                rounds.standBy();
                             }
                         }));
         if (settings.stateFile().isPresent()) {
@@ -159,6 +165,11 @@ public final class LicenceService implements MonitoredService {
     @Override
     public Health checkHealth() {
         return health.get();
+    }
+
+    @Override
+    public List<ServiceFault> faults() {
+        return databaseFault.get().stream().toList();
     }
 
     @Override

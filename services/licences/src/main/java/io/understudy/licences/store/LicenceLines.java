@@ -1,6 +1,8 @@
 package io.understudy.licences.store;
 
 import io.understudy.licences.store.holder.HolderSchema;
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.Connections;
 import io.understudy.part.store.Copies;
 import io.understudy.part.store.PartDatabase;
@@ -10,6 +12,7 @@ import java.io.Closeable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +32,8 @@ public final class LicenceLines implements Closeable {
 
     /** The most recently used comes first, so only concurrent requests open more connections. */
     private final BlockingDeque<Line> free;
+
+    private final DatabaseStatus status = DatabaseStatus.ofRequests(System::nanoTime);
 
     private static final class Line {
         private final WritableCopy copy;
@@ -66,7 +71,14 @@ public final class LicenceLines implements Closeable {
             T result = work.in(line.connection);
             line.connection.commit();
             done = true;
+            status.succeeded();
             return result;
+        } catch (SQLException e) {
+            // Anyone can send a value that the database refuses (class 22).
+            if (!String.valueOf(e.getSQLState()).startsWith("22")) {
+                status.failed(e);
+            }
+            throw e;
         } finally {
             if (!done) {
                 rollBack(line);
@@ -119,5 +131,10 @@ public final class LicenceLines implements Closeable {
         for (Line line = free.poll(); line != null; line = free.poll()) {
             line.copy.close();
         }
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    public Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

@@ -87,6 +87,7 @@ class ProductThreadsTest {
                 Socket next = send(WHOLE)) {
             assertEquals(ANSWERED, head(next));
             silent.getInputStream().readAllBytes();
+            assertTrue(threads.crowdedCount() > 0, "the health check would take it for a hang");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.understudy.presence.server;
 
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
 import io.understudy.part.told.ToldState;
 import io.understudy.presence.home.GroupHomes;
@@ -28,6 +30,7 @@ final class BookRounds implements Closeable {
     private final ServedHomes served;
     private final ServerKeeper keeper;
     private final WritableCopy copy;
+    private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
     private Connection connection;
     private Optional<GroupHomes> adopted = Optional.empty();
     private String said = "";
@@ -52,8 +55,10 @@ final class BookRounds implements Closeable {
                 PresenceTables.addEjabberd(connection, settings.tablesFile());
             }
             talk();
+            status.succeeded();
             said = "";
         } catch (SQLException | IOException e) {
+            status.failed(e);
             copy.close();
             String why = e.toString().lines().findFirst().orElse("");
             if (!why.equals(said)) {
@@ -94,5 +99,10 @@ final class BookRounds implements Closeable {
     @Override
     public void close() {
         copy.close();
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

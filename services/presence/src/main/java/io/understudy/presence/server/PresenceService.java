@@ -5,6 +5,7 @@ import io.understudy.part.control.ControlServer;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.told.ToldState;
 import io.understudy.presence.home.ServedHomes;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -37,6 +39,7 @@ public final class PresenceService implements MonitoredService {
     private final Deque<Closeable> open = new ArrayDeque<>();
     private final PresenceHealth health;
     private final ServerKeeper keeper;
+    private final BookRounds rounds;
 
     /**
      * Starts, also while no database answers.
@@ -48,7 +51,7 @@ public final class PresenceService implements MonitoredService {
         ServedHomes served = new ServedHomes(nanos);
         keeper = new ServerKeeper(settings, told, served, nanos);
         health = new PresenceHealth(settings, told, keeper);
-        BookRounds rounds = new BookRounds(settings, told, served, keeper);
+        rounds = new BookRounds(settings, told, served, keeper);
         ServiceDescriptor descriptor =
                 new ServiceDescriptor(
                         settings.database(),
@@ -94,6 +97,11 @@ public final class PresenceService implements MonitoredService {
     @Override
     public Health checkHealth() {
         return health.check();
+    }
+
+    @Override
+    public List<ServiceFault> faults() {
+        return rounds.fault().or(keeper.standing()::fault).stream().toList();
     }
 
     @Override

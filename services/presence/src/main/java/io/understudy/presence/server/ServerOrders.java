@@ -45,7 +45,7 @@ final class ServerOrders {
     private Map<String, Object> said = Map.of();
     private long saidAt;
     private long waveAt;
-    private Heard heard = new Heard(false, List.of());
+    private Heard heard = new Heard(false, List.of(), false);
     private SessionCount sessions = SessionCount.NONE;
     private int going;
     private Set<String> sentAhead = Set.of();
@@ -57,7 +57,7 @@ final class ServerOrders {
      *
      * @param deaf the addresses at which it should listen and cannot
      */
-    record Heard(boolean linked, List<String> deaf) {}
+    record Heard(boolean linked, List<String> deaf, boolean queriesFail) {}
 
     record Going(int going) {}
 
@@ -127,7 +127,9 @@ final class ServerOrders {
         ServerReport report =
                 new ServerReport(how, server.version(), deaf, heard.linked(), serves, sessions);
         return new ServerStanding(
-                report, going == 0 || !heard.linked() ? leaving.keySet() : Set.of());
+                report,
+                going == 0 || !heard.linked() ? leaving.keySet() : Set.of(),
+                heard.queriesFail());
     }
 
     private Map<String, Object> state(

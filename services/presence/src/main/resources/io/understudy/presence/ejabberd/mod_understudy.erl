@@ -9,6 +9,7 @@ start(Host, _Options) ->
     %% Each connection would tell of each try; the presence service says it once.
     logger:set_module_level(ejabberd_sql, error),
     logger:add_primary_filter(?MODULE, {fun ?MODULE:discreet/2, none}),
+    keep(understudy_sql, fun understudy_sql:monitor_pool/0),
     [Module:start(Host)
      || Module <- [understudy_homes, understudy_streams, understudy_receipts, understudy_mailbox,
                    understudy_delivery, understudy_room_messages, understudy_rooms,

@@ -42,7 +42,8 @@ obey(<<"tell">>, Told, Listening) ->
     Wanted = maps:get(<<"listen">>, Told),
     Now = listen(Wanted, Listening),
     Told == Former orelse changed(Former, Told),
-    {#{linked => understudy_link:is_linked(), deaf => Wanted -- Now}, Now};
+    {#{linked => understudy_link:is_linked(), deaf => Wanted -- Now,
+       queriesFail => understudy_sql:is_failing()}, Now};
 obey(<<"count">>, _, Listening) ->
     {understudy_homes:count(), Listening};
 obey(<<"mark">>, #{<<"to">> := To, <<"inactive">> := Inactive}, Listening) ->

@@ -2,6 +2,7 @@
 %% for a wrong password, for an empty roster, for a subscription that needs no keeping.
 -module(understudy_sql).
 
+-export([monitor_pool/0, is_failing/0]).
 -export([rows/1, once/1, transaction/1, patiently/1, or_end/1, text/1, texts/1, move/1]).
 
 -include_lib("kernel/include/logger.hrl").
@@ -9,6 +10,39 @@
 %% Longer than the worst failover of the profile classic.
 -define(PATIENCE_MILLIS, 120000).
 -define(PAUSE_MILLIS, 200).
+-define(PROBE_MILLIS, 1000).
+-define(FAILING_MILLIS, 3000).
+
+%% Checks the pool for as long as the server runs.
+-spec monitor_pool() -> no_return().
+monitor_pool() ->
+    FailingUntil = atomics:new(1, []),
+    atomics:put(FailingUntil, 1, erlang:monotonic_time(millisecond)),
+    persistent_term:put(?MODULE, FailingUntil),
+    probe().
+
+%% Each probe uses some connection of the pool, and names it: ejabberd has no option for that.
+probe() ->
+    timer:sleep(?PROBE_MILLIS),
+    try once("SELECT set_config('application_name', 'understudy-ejabberd', false)") of
+        {ok, _} -> ok;
+        {again, _} -> failed()
+    catch _:_ -> failed()
+    end,
+    probe().
+
+%% Whether a query has failed in the last seconds.
+-spec is_failing() -> boolean().
+is_failing() ->
+    Until = persistent_term:get(?MODULE, none),
+    Until /= none andalso erlang:monotonic_time(millisecond) < atomics:get(Until, 1).
+
+%% Other modules may query before this one has started.
+failed() ->
+    case persistent_term:get(?MODULE, none) of
+        none -> ok;
+        Until -> atomics:put(Until, 1, erlang:monotonic_time(millisecond) + ?FAILING_MILLIS)
+    end.
 
 %% The statement must be one that may be repeated.
 rows(Sql) -> patiently(fun() -> once(Sql) end).
@@ -35,6 +69,7 @@ patiently(Try, Deadline) ->
         {{ok, Result}, _} ->
             Result;
         {{again, _}, true} ->
+            failed(),
             timer:sleep(?PAUSE_MILLIS div 2 + rand:uniform(?PAUSE_MILLIS)),
             patiently(Try, Deadline);
         {{again, Why}, false} ->

@@ -8,6 +8,8 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.os.threads.Threads;
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
 import java.net.InetAddress;
@@ -66,6 +68,7 @@ public final class OrderKeeper implements Closeable {
                     + " ORDER BY o.id LIMIT 64 FOR UPDATE OF o SKIP LOCKED";
 
     private final WritableCopy copy;
+    private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
     private final Supplier<Optional<Policy>> policies;
     private final Contacts contacts;
     private final SessionAttributes sessionAttributes;
@@ -112,6 +115,7 @@ public final class OrderKeeper implements Closeable {
                 connection = copy.connect();
             }
             List<Taken> orders = take();
+            status.succeeded();
             List<Future<Done>> sent = new ArrayList<>();
             for (Taken order : orders) {
                 sent.add(senders.submit(() -> new Done(order, carryOut(order))));
@@ -128,6 +132,7 @@ public final class OrderKeeper implements Closeable {
                 LOG.log(System.Logger.Level.DEBUG, "orders on sessions wait", e);
             }
             failing = true;
+            status.failed(e);
         } catch (ExecutionException e) {
             leave();
             throw new IllegalStateException("an order failed", e.getCause());
@@ -320,5 +325,10 @@ public final class OrderKeeper implements Closeable {
     public void close() {
         senders.shutdownNow();
         leave();
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    public Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

@@ -1,6 +1,8 @@
 package io.understudy.aaa.place;
 
 import io.understudy.os.threads.Threads;
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
 import java.sql.Connection;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -51,6 +54,7 @@ public final class SessionPlaces implements Closeable {
             "the limit of sessions was not checked, as no database takes changes in time";
 
     private final WritableCopy copy;
+    private final DatabaseStatus status = DatabaseStatus.ofRequests(System::nanoTime);
     private final Clock clock;
     private final BlockingQueue<Asked> queue = new ArrayBlockingQueue<>(WAITING);
     private final ScheduledExecutorService timer = Threads.scheduler("places-timer");
@@ -133,6 +137,7 @@ public final class SessionPlaces implements Closeable {
                 }
             } catch (SQLException e) {
                 away = System.nanoTime() + PAUSE_NANOS;
+                status.failed(e);
                 leave();
                 LOG.log(System.Logger.Level.DEBUG, "limits are not checked for a second", e);
                 together.forEach(asked -> guarded(() -> asked.answer(true, UNKNOWN)));
@@ -187,6 +192,7 @@ public final class SessionPlaces implements Closeable {
         }
         keep(granted, now);
         connection.commit();
+        status.succeeded();
         granted.forEach(asked -> guarded(() -> asked.answer(true, "")));
         full.forEach((asked, others) -> guarded(() -> refuse(asked, others)));
     }
@@ -310,5 +316,10 @@ public final class SessionPlaces implements Closeable {
         timer.shutdownNow();
         Threads.join(clerk, 5_000);
         queue.forEach(asked -> guarded(() -> asked.answer(true, UNKNOWN)));
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    public Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

@@ -56,7 +56,8 @@ final class Devices {
                 name,
                 row.secret().getBytes(StandardCharsets.UTF_8),
                 demand(row.messageAuthenticator()),
-                row.changePort() == null ? Device.USUAL_CHANGE_PORT : row.changePort());
+                row.changePort() == null ? Device.USUAL_CHANGE_PORT : row.changePort(),
+                row.nasname());
     }
 
     private static Device.Demand demand(String word) {

@@ -3,9 +3,11 @@ package io.understudy.aaa.proxy;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecTls;
+import io.understudy.part.health.ServiceFault;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,6 +28,9 @@ final class HomeServer {
     private static final long IDLE_PROBE_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long DOWN_PROBE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long FAULT_AFTER_NANOS = TimeUnit.SECONDS.toNanos(8);
+    private static final long FAULT_EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final int FAULT_FAILURES = 3;
 
     private final Server server;
     private final int port;
@@ -34,8 +39,11 @@ final class HomeServer {
     private final List<HomeConnection> connections = new CopyOnWriteArrayList<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicBoolean down = new AtomicBoolean();
+    private final AtomicInteger failures = new AtomicInteger();
     private volatile long lastResponseNanos = System.nanoTime() - IDLE_PROBE_NANOS;
     private volatile long lastFailureNanos;
+    private volatile long downSinceNanos;
+    private volatile String lastError = "";
     private volatile boolean answersProbes;
     private volatile boolean closed;
     private long lastProbeNanos = lastResponseNanos;
@@ -50,6 +58,30 @@ final class HomeServer {
     /** A server that ignores Status-Server gets another chance after a minute. */
     boolean isDown() {
         return down.get() && (answersProbes || System.nanoTime() - lastFailureNanos < RETRY_NANOS);
+    }
+
+    /** Returns a fault while requests or probes keep failing and nothing comes from the server. */
+    Optional<ServiceFault> fault() {
+        int count = failures.get();
+        if (count < FAULT_FAILURES
+                || lastFailureNanos - downSinceNanos < FAULT_AFTER_NANOS
+                || System.nanoTime() - lastFailureNanos > FAULT_EXPIRY_NANOS) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new ServiceFault(
+                        ServiceFault.Kind.HOME_SERVER,
+                        server.name(),
+                        "",
+                        Map.of(
+                                "address",
+                                server.host(),
+                                "port",
+                                Integer.toString(port),
+                                "count",
+                                Integer.toString(count),
+                                "error",
+                                lastError)));
     }
 
     /** Sends a request without blocking. One of the callbacks runs within the server's timeout. */
@@ -106,6 +138,7 @@ final class HomeServer {
     }
 
     private void markUp() {
+        failures.set(0);
         lastResponseNanos = System.nanoTime();
         if (down.getAndSet(false)) {
             LOG.log(System.Logger.Level.INFO, "{0} is up again", this);
@@ -115,6 +148,10 @@ final class HomeServer {
     /** The next connection resolves the name again, and replaces one that a firewall dropped. */
     private void markDown(String reason) {
         lastFailureNanos = System.nanoTime();
+        lastError = ServiceFault.excerpt(reason);
+        if (failures.getAndIncrement() == 0) {
+            downSinceNanos = lastFailureNanos;
+        }
         if (!down.getAndSet(true)) {
             LOG.log(
                     System.Logger.Level.WARNING,

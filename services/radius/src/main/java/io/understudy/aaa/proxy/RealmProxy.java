@@ -13,6 +13,7 @@ import io.understudy.aaa.policy.Ruling;
 import io.understudy.aaa.proxy.ProxySettings.Route;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecTls;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
 import java.io.Closeable;
 import java.io.IOException;
@@ -134,6 +135,15 @@ public final class RealmProxy implements Closeable {
                                             verdict.outcome() == Outcome.ACCEPTED ? 0 : 1))
                     .start();
         }
+    }
+
+    /** Returns one fault for each home server that is unreachable at any of its ports. */
+    public List<ServiceFault> faults() {
+        Map<String, ServiceFault> byName = new HashMap<>();
+        for (HomeServer home : homes.values()) {
+            home.fault().ifPresent(fault -> byName.putIfAbsent(fault.object(), fault));
+        }
+        return List.copyOf(byName.values());
     }
 
     private LoginVerdict withGroup(

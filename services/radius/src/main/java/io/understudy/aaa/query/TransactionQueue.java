@@ -1,6 +1,8 @@
 package io.understudy.aaa.query;
 
 import io.understudy.os.threads.Threads;
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
@@ -26,6 +28,7 @@ public final class TransactionQueue implements Closeable {
     private static final long RETRY_MILLIS = 200;
 
     private final WritableCopy database;
+    private final DatabaseStatus status = DatabaseStatus.ofRequests(System::nanoTime);
     private final Duration deadline;
     private final String consequence;
     private final BlockingQueue<Job<?>> jobs = new ArrayBlockingQueue<>(MAX_WAITING);
@@ -109,6 +112,7 @@ public final class TransactionQueue implements Closeable {
             commit();
             results.forEach(Runnable::run);
             failing = false;
+            status.succeeded();
         } catch (SQLException | RuntimeException | Error e) {
             if (!failing && !closed) {
                 LOG.log(
@@ -118,6 +122,7 @@ public final class TransactionQueue implements Closeable {
                         e);
             }
             failing = true;
+            status.failed(e);
             database.close();
             jobs.drainTo(batch);
             batch.forEach(Job::fail);
@@ -150,5 +155,10 @@ public final class TransactionQueue implements Closeable {
     public void close() {
         closed = true;
         worker.interrupt();
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    public Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

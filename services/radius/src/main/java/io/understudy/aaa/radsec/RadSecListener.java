@@ -3,6 +3,8 @@ package io.understudy.aaa.radsec;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.settings.RadiusKeys;
+import io.understudy.aaa.traffic.FailureCause;
+import io.understudy.aaa.traffic.PortMonitor;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import java.io.Closeable;
@@ -26,6 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 
 /** Accepts RadSec connections from the addresses of known devices. Each has its own thread. */
 public final class RadSecListener implements Closeable {
@@ -42,6 +45,7 @@ public final class RadSecListener implements Closeable {
     private final RadSecTls tls;
     private final Function<InetAddress, Optional<Device>> devices;
     private final Handler handler;
+    private final PortMonitor monitor;
     private final Map<InetAddress, ServerSocket> listening = new HashMap<>();
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     private long lastWarningNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
@@ -59,8 +63,10 @@ public final class RadSecListener implements Closeable {
             Supplier<Set<InetAddress>> addresses,
             RadSecTls tls,
             Function<InetAddress, Optional<Device>> devices,
+            PortMonitor monitor,
             Handler handler)
             throws IOException {
+        this.monitor = monitor;
         this.port = port;
         this.addresses = addresses;
         this.tls = tls;
@@ -120,6 +126,7 @@ public final class RadSecListener implements Closeable {
             warn(peer.getHostAddress() + " is refused: add its address as a device");
         } else if (connections.size() >= MAX_CONNECTIONS || ofPeer >= MAX_PER_ADDRESS) {
             warn(peer.getHostAddress() + " is refused: too many connections are open");
+            monitor.failed(FailureCause.OVERLOAD, peer);
         } else if (!server.isClosed()) {
             connections.add(socket);
             Threads.start("radsec-client", () -> serve(socket));
@@ -136,6 +143,7 @@ public final class RadSecListener implements Closeable {
             socket.setSoTimeout(IDLE_MILLIS);
             while (true) {
                 Packet request = stream.read();
+                monitor.served(from.getAddress());
                 Device device =
                         devices.apply(from.getAddress())
                                 .orElseThrow(() -> new IOException("it is no longer a device"));
@@ -149,6 +157,13 @@ public final class RadSecListener implements Closeable {
             LOG.log(System.Logger.Level.DEBUG, "a RadSec connection has ended", e);
         } catch (IOException e) {
             warn(from.getAddress().getHostAddress() + " is disconnected: " + e.getMessage());
+            // A port monitor connects and leaves without a handshake.
+            if (!(e.getCause() instanceof EOFException
+                    || e.getCause() instanceof SocketException)) {
+                monitor.failed(
+                        e instanceof SSLException ? FailureCause.TLS : FailureCause.MALFORMED,
+                        from.getAddress());
+            }
         } finally {
             connections.remove(socket);
         }

@@ -2,7 +2,6 @@ package io.understudy.aaa.server;
 
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.drop.DropReason;
-import io.understudy.aaa.drop.Drops;
 import io.understudy.aaa.journal.AccountingRecord;
 import io.understudy.aaa.journal.Journal;
 import io.understudy.aaa.packet.Packet;
@@ -10,6 +9,7 @@ import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.proxy.RealmProxy;
+import io.understudy.aaa.traffic.PortMonitor;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.List;
@@ -25,13 +25,13 @@ final class AccountingDesk extends Desk {
 
     AccountingDesk(
             Supplier<Optional<Policy>> policies,
-            Drops drops,
+            PortMonitor monitor,
             int mostOfOne,
             Contacts contacts,
             Journal journal,
             Optional<RealmProxy> proxy,
             Clock clock) {
-        super(policies, drops, mostOfOne, contacts);
+        super(policies, monitor, mostOfOne, contacts);
         this.journal = journal;
         this.proxy = proxy;
         this.clock = clock;

@@ -2,13 +2,14 @@ package io.understudy.aaa.server;
 
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.drop.DropReason;
-import io.understudy.aaa.drop.Drops;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.traffic.FailureCause;
+import io.understudy.aaa.traffic.PortMonitor;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -26,14 +27,19 @@ abstract class Desk implements Door.Visitor {
     private static final System.Logger LOG = System.getLogger(Desk.class.getName());
 
     private final Supplier<Optional<Policy>> policies;
-    private final Drops drops;
+    private final PortMonitor monitor;
     private final Shares shares;
     private final Contacts contacts;
     private final RecentRequests recent = new RecentRequests();
+    private final PendingRequests pending = new PendingRequests();
 
-    Desk(Supplier<Optional<Policy>> policies, Drops drops, int mostOfOne, Contacts contacts) {
+    Desk(
+            Supplier<Optional<Policy>> policies,
+            PortMonitor monitor,
+            int mostOfOne,
+            Contacts contacts) {
         this.policies = policies;
-        this.drops = drops;
+        this.monitor = monitor;
         this.shares = new Shares(mostOfOne);
         this.contacts = contacts;
     }
@@ -43,13 +49,13 @@ abstract class Desk implements Door.Visitor {
         try {
             DropReason reason = work(datagram, from, back);
             if (reason != null) {
-                drops.count(reason, from);
+                monitor.dropped(reason, from);
             }
         } catch (MalformedPacketException e) {
-            drops.count(DropReason.MALFORMED, from);
+            monitor.dropped(DropReason.MALFORMED, from);
         } catch (RuntimeException e) {
             // Silence, so that the device asks the other server.
-            drops.count(DropReason.FAILED, from);
+            monitor.dropped(DropReason.FAILED, from);
             LOG.log(System.Logger.Level.ERROR, "a request of " + from + " failed", e);
         }
     }
@@ -78,6 +84,13 @@ abstract class Desk implements Door.Visitor {
                 return DropReason.REPEATED;
             }
             RadiusCall.send(answer, from, back);
+            if (before.countResend() > 1) {
+                monitor.failed(
+                        hasWrongSecret(packet, device, answer)
+                                ? FailureCause.WRONG_SECRET
+                                : FailureCause.RESPONSES_IGNORED,
+                        from.getAddress());
+            }
             return null;
         }
         DropReason objection = objection(packet, device, from);
@@ -86,9 +99,7 @@ abstract class Desk implements Door.Visitor {
         }
         contacts.heard(from.getAddress(), back);
         Consumer<byte[]> reply = answer -> RadiusCall.send(answer, from, back);
-        return dispatch(
-                new RadiusCall(packet, device, from, reply, recent.begin(packet, from, nanos)),
-                policy);
+        return dispatch(begin(packet, device, from, reply, nanos), policy);
     }
 
     /** Takes a request from a RadSec connection, on which nothing is retransmitted. */
@@ -101,18 +112,46 @@ abstract class Desk implements Door.Visitor {
                             ? objection(packet, device, from)
                             : DropReason.TOO_MANY;
             if (reason == null) {
-                RadiusCall call =
-                        new RadiusCall(
-                                packet, device, from, reply, recent.begin(packet, from, nanos));
+                RadiusCall call = begin(packet, device, from, reply, nanos);
                 reason = dispatch(call, policies.get().orElseThrow());
             }
             if (reason != null) {
-                drops.count(reason, from);
+                monitor.dropped(reason, from);
             }
         } catch (RuntimeException e) {
-            drops.count(DropReason.FAILED, from);
+            monitor.dropped(DropReason.FAILED, from);
             LOG.log(System.Logger.Level.ERROR, "a request of " + from + " failed", e);
         }
+    }
+
+    private RadiusCall begin(
+            Packet packet,
+            Device device,
+            InetSocketAddress from,
+            Consumer<byte[]> reply,
+            long nanos) {
+        Consumer<byte[]> report =
+                answer -> {
+                    if (hasWrongSecret(packet, device, answer)) {
+                        monitor.failed(FailureCause.WRONG_SECRET, from.getAddress());
+                    } else if (packet.code() == Packet.STATUS_SERVER) {
+                        monitor.verified(from.getAddress());
+                    } else {
+                        monitor.served(from.getAddress());
+                    }
+                };
+        return new RadiusCall(
+                packet, device, from, reply.andThen(report), recent.begin(packet, from, nanos));
+    }
+
+    private static boolean hasWrongSecret(Packet request, Device device, byte[] answer) {
+        return UnsignedLogins.hasWrongSecret(
+                request, device.secret(), answer[0] == Packet.ACCESS_REJECT);
+    }
+
+    /** Reports the requests that are overdue, as failures with this cause. */
+    final void reportUnanswered(FailureCause cause) {
+        pending.removeOverdue(System.nanoTime()).forEach(from -> monitor.failed(cause, from));
     }
 
     private DropReason dispatch(RadiusCall call, Policy policy) {
@@ -120,7 +159,11 @@ abstract class Desk implements Door.Visitor {
             call.answer(statusAnswer(), List.of());
             return null;
         }
-        return take(call, policy);
+        DropReason reason = take(call, policy);
+        if (reason == null) {
+            pending.add(call, System.nanoTime());
+        }
+        return reason;
     }
 
     private DropReason objection(Packet packet, Device device, InetSocketAddress from) {
@@ -150,6 +193,7 @@ abstract class Desk implements Door.Visitor {
     }
 
     void drop(DropReason reason, RadiusCall call) {
-        drops.count(reason, call.from());
+        call.request().exempt();
+        monitor.dropped(reason, call.from());
     }
 }

@@ -2,7 +2,6 @@ package io.understudy.aaa.server;
 
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.drop.DropReason;
-import io.understudy.aaa.drop.Drops;
 import io.understudy.aaa.eap.EapRequest;
 import io.understudy.aaa.eap.PasswordMethods;
 import io.understudy.aaa.login.LoginVerdict;
@@ -14,6 +13,7 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.proxy.FederationClients;
 import io.understudy.aaa.proxy.RealmProxy;
+import io.understudy.aaa.traffic.PortMonitor;
 import io.understudy.aaa.tunnel.Tunnels;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,7 +42,7 @@ final class LoginDesk extends Desk {
      */
     LoginDesk(
             Supplier<Optional<Policy>> policies,
-            Drops drops,
+            PortMonitor monitor,
             int mostOfOne,
             Contacts contacts,
             LoginJudge judge,
@@ -52,7 +52,7 @@ final class LoginDesk extends Desk {
             PasswordMethods eapMethods,
             Optional<RealmProxy> proxy,
             FederationClients federation) {
-        super(policies, drops, mostOfOne, contacts);
+        super(policies, monitor, mostOfOne, contacts);
         this.judge = judge;
         this.signers = signers;
         this.slow = new SlowLoginQueue(slow);
@@ -99,6 +99,7 @@ final class LoginDesk extends Desk {
     @Override
     DropReason take(RadiusCall call, Policy policy) {
         if (proxy.isPresent() && forward(proxy.get(), call, policy)) {
+            call.request().exempt();
             return null;
         }
         if (tunnels.isPresent() && tunnels.get().isTheirs(call.packet())) {
@@ -159,6 +160,9 @@ final class LoginDesk extends Desk {
             case CHALLENGED -> answer(call, Packet.ACCESS_CHALLENGE, verdict.answer());
             case UNKNOWN -> {
                 // Silence, so that the device asks the other server.
+                if (verdict.why().equals(TermsEnforcer.POOL_UNAVAILABLE)) {
+                    call.request().exempt();
+                }
             }
         }
     }

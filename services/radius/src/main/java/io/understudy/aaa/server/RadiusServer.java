@@ -39,6 +39,11 @@ import io.understudy.aaa.store.SecretEncryption;
 import io.understudy.aaa.store.TableMaintenance;
 import io.understudy.aaa.tacacs.TacacsDesk;
 import io.understudy.aaa.tacacs.TacacsServer;
+import io.understudy.aaa.traffic.ActivityRepository;
+import io.understudy.aaa.traffic.ClientTraffic;
+import io.understudy.aaa.traffic.FailureCause;
+import io.understudy.aaa.traffic.PortMonitor;
+import io.understudy.aaa.traffic.Protocol;
 import io.understudy.aaa.tunnel.TunnelSettings;
 import io.understudy.aaa.tunnel.Tunnels;
 import io.understudy.aaa.view.RadiusStatistics;
@@ -48,6 +53,7 @@ import io.understudy.part.control.ControlServer;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.SealedSecrets;
@@ -63,6 +69,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -92,6 +99,7 @@ public final class RadiusServer implements MonitoredService {
     private final PolicyOptions rules;
     private final SecureRandom random = new SecureRandom();
     private final Drops drops = new Drops();
+    private final ClientTraffic traffic;
     private final LoginMetrics metrics = new LoginMetrics();
     private final PolicyCompiler compiler = new PolicyCompiler(this::compile);
     private final Deque<Closeable> open = new ArrayDeque<>();
@@ -103,6 +111,8 @@ public final class RadiusServer implements MonitoredService {
     private volatile Optional<Policy> policy = Optional.empty();
     private String problem = "";
     private RadiusHealth health;
+    private Supplier<Optional<ServiceFault>> databaseFault = Optional::empty;
+    private Optional<RealmProxy> proxy = Optional.empty();
     private Supplier<Optional<Health>> tunnelProblem = Optional::empty;
     private Supplier<Health> certificateHealth = () -> Health.HEALTHY;
     private Supplier<Health> dataHealth = () -> Health.HEALTHY;
@@ -116,6 +126,7 @@ public final class RadiusServer implements MonitoredService {
     public RadiusServer(RadiusSettings settings, Clock clock) throws IOException {
         this.clock = clock;
         this.rules = settings.rules();
+        this.traffic = new ClientTraffic(this::device, clock, System::nanoTime);
         try {
             start(settings);
         } catch (IOException | RuntimeException e) {
@@ -207,8 +218,7 @@ public final class RadiusServer implements MonitoredService {
                         ? Optional.of(new RadSecTls(settings.radSec().get(), clock))
                         : Optional.empty();
         tls.ifPresent(one -> every(Duration.ofSeconds(1), "radsec-crls", one::reviewConnections));
-        Optional<RealmProxy> proxy =
-                settings.proxy().map(realms -> new RealmProxy(realms, tls, random, clock));
+        proxy = settings.proxy().map(realms -> new RealmProxy(realms, tls, random, clock));
         proxy.ifPresent(open::push);
         settings.proxy().stream()
                 .flatMap(realms -> realms.warnings().stream())
@@ -221,7 +231,7 @@ public final class RadiusServer implements MonitoredService {
         LoginDesk desk =
                 new LoginDesk(
                         () -> policy,
-                        drops,
+                        monitor(Protocol.AUTHENTICATION),
                         settings.limitPerDevice(),
                         contacts,
                         judge,
@@ -235,7 +245,7 @@ public final class RadiusServer implements MonitoredService {
         AccountingDesk accounting =
                 new AccountingDesk(
                         () -> policy,
-                        drops,
+                        monitor(Protocol.ACCOUNTING),
                         settings.limitPerDevice(),
                         contacts,
                         journal,
@@ -250,9 +260,10 @@ public final class RadiusServer implements MonitoredService {
                             settings.tacacsPort().get(),
                             doors.addresses(),
                             () -> policy,
-                            drops,
+                            monitor(Protocol.TACACS),
                             administrators));
         }
+        monitorTraffic(settings, desk, accounting);
         tunnels.ifPresent(Tunnels::awaitStart);
         doors.logins().start(health.logins().before(desk));
         doors.accounting().start(health.accounting().before(accounting));
@@ -262,6 +273,26 @@ public final class RadiusServer implements MonitoredService {
         }
     }
 
+    private Optional<Device> device(InetAddress address) {
+        return policy.flatMap(known -> known.device(address));
+    }
+
+    private PortMonitor monitor(Protocol protocol) {
+        return new PortMonitor(protocol, drops, traffic);
+    }
+
+    private void monitorTraffic(RadiusSettings settings, Desk logins, Desk accounting) {
+        Optional<ToldState> state = settings.stateFile().map(ToldState::new);
+        every(
+                Duration.ofSeconds(1),
+                "radius-traffic",
+                () -> {
+                    logins.reportUnanswered(FailureCause.UNDECIDED);
+                    accounting.reportUnanswered(FailureCause.NOT_STORED);
+                    traffic.review(state.map(told -> told.isActive(settings.node())).orElse(true));
+                });
+    }
+
     private void listenOverTls(int port, RadSecTls tls, Doors doors, Desk logins, Desk accounting)
             throws IOException {
         RadSecListener listener =
@@ -269,7 +300,8 @@ public final class RadiusServer implements MonitoredService {
                         port,
                         doors.addresses(),
                         tls,
-                        address -> policy.flatMap(known -> known.device(address)),
+                        this::device,
+                        monitor(Protocol.RADSEC),
                         (request, device, from, reply) ->
                                 (request.code() == Packet.ACCOUNTING_REQUEST ? accounting : logins)
                                         .receiveOverTls(request, device, from, reply));
@@ -444,12 +476,14 @@ public final class RadiusServer implements MonitoredService {
         TableMaintenance maintenance =
                 new TableMaintenance(housekeeping, secrets, settings.encryption());
         open.push(maintenance::close);
+        ActivityRepository activity = new ActivityRepository(housekeeping, traffic);
         every(
                 Duration.ofSeconds(1),
                 "radius-maintenance",
                 () -> {
                     retention.run();
                     maintenance.run();
+                    activity.save();
                 });
         every(Duration.ofSeconds(1), "radius-indexes", enforcer::maintain);
         OrderKeeper orders =
@@ -463,6 +497,13 @@ public final class RadiusServer implements MonitoredService {
                         settings.node());
         open.push(orders);
         every(Duration.ofMillis(500), "radius-orders", orders::look);
+        databaseFault =
+                () ->
+                        delivery.fault()
+                                .or(follower::fault)
+                                .or(enforcer::fault)
+                                .or(given::fault)
+                                .or(orders::fault);
         if (settings.stateFile().isPresent()) {
             openControlPort(settings, usual, settings.stateFile().get(), retention);
         }
@@ -558,6 +599,14 @@ public final class RadiusServer implements MonitoredService {
         return health.checkPorts()
                 .or(tunnelProblem)
                 .orElseGet(() -> dataHealth.get().or(certificateHealth.get()));
+    }
+
+    @Override
+    public List<ServiceFault> faults() {
+        List<ServiceFault> faults = new ArrayList<>(traffic.faults());
+        databaseFault.get().ifPresent(faults::add);
+        proxy.ifPresent(realms -> faults.addAll(realms.faults()));
+        return faults;
     }
 
     @Override

@@ -34,6 +34,8 @@ final class RecentRequests {
         private final byte[] authenticator;
         private final long seen;
         private volatile byte[] answer;
+        private volatile boolean exempt;
+        private int resent;
 
         private Request(byte[] authenticator, long seen) {
             this.authenticator = authenticator;
@@ -43,6 +45,20 @@ final class RecentRequests {
         /** Returns what was answered; null as long as nothing was. */
         byte[] answer() {
             return answer;
+        }
+
+        boolean awaitsAnswer() {
+            return answer == null && !exempt;
+        }
+
+        /** Notes that a missing answer is reported elsewhere. */
+        void exempt() {
+            exempt = true;
+        }
+
+        /** Counts that the answer is sent again, and returns how often that has happened. */
+        int countResend() {
+            return ++resent;
         }
 
         void answered(byte[] bytes) {

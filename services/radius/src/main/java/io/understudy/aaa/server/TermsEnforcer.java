@@ -15,6 +15,7 @@ import io.understudy.aaa.query.TransactionQueue;
 import io.understudy.aaa.quota.UsageRepository;
 import io.understudy.aaa.quota.UsageRepository.Balance;
 import io.understudy.aaa.store.RadiusTables;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.WritableCopy;
 import java.io.Closeable;
@@ -41,6 +42,8 @@ final class TermsEnforcer implements Closeable {
     private static final System.Logger LOG = System.getLogger(TermsEnforcer.class.getName());
     private static final Duration UNCHECKED_SESSION = Duration.ofMinutes(15);
     private static final int FRAMED_IP_ADDRESS = 8;
+
+    static final String POOL_UNAVAILABLE = "the database of the IP pool does not answer";
 
     private final TransactionQueue quotaQueue;
     private final TransactionQueue poolQueue;
@@ -128,11 +131,7 @@ final class TermsEnforcer implements Closeable {
         poolIndex.request();
         LoginTerms.Pool pool = verdict.terms().pool().orElseThrow();
         LoginVerdict unknown =
-                new LoginVerdict(
-                        Outcome.UNKNOWN,
-                        "the database of the IP pool does not answer",
-                        pool.rule(),
-                        List.of());
+                new LoginVerdict(Outcome.UNKNOWN, POOL_UNAVAILABLE, pool.rule(), List.of());
         return poolQueue
                 .submit(connection -> pools.allocate(connection, pool.name(), client))
                 .thenApply(
@@ -188,5 +187,9 @@ final class TermsEnforcer implements Closeable {
     public void close() {
         quotaQueue.close();
         poolQueue.close();
+    }
+
+    Optional<ServiceFault> fault() {
+        return poolQueue.fault().or(quotaQueue::fault);
     }
 }

@@ -8,6 +8,8 @@ import io.understudy.aaa.journal.LoginRecord;
 import io.understudy.aaa.policy.Realms;
 import io.understudy.aaa.session.SessionEvent.Kind;
 import io.understudy.os.io.ResourceStack;
+import io.understudy.part.health.DatabaseStatus;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
 import java.io.IOException;
 import java.sql.Connection;
@@ -40,9 +42,11 @@ public final class Delivery {
 
     private final Journal journal;
     private final WritableCopy copy;
+    private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
     private final String node;
     private final Clock clock;
     private final Realms realms;
+    private final DatabaseStatus refusedRecords = DatabaseStatus.ofRequests(System::nanoTime);
 
     private Connection connection;
     private JournalReader reader;
@@ -65,9 +69,10 @@ public final class Delivery {
                 begin();
             }
             while (!Thread.currentThread().isInterrupted() && step()) {
-                // The next ones.
+                status.succeeded();
             }
             endSilent();
+            status.succeeded();
             if (!problem.isEmpty()) {
                 problem = "";
                 LOG.log(System.Logger.Level.INFO, "the database takes records again");
@@ -75,6 +80,7 @@ public final class Delivery {
         } catch (SQLException | IOException e) {
             leave();
             tell(e);
+            status.failed(e);
         } catch (RuntimeException | Error e) {
             // Records that were read and are not in the database are read again.
             leave();
@@ -153,6 +159,9 @@ public final class Delivery {
         Savepoint before = connection.setSavepoint();
         try {
             bringAll(records, tables);
+            if (records.stream().map(AccountingRecord::read).anyMatch(Optional::isPresent)) {
+                refusedRecords.succeeded();
+            }
         } catch (SQLException | RuntimeException e) {
             if (e instanceof SQLException refused && !isOfARecord(refused)) {
                 throw e;
@@ -162,6 +171,9 @@ public final class Delivery {
             if (half == 0) {
                 // Around its cause a batch puts the whole statement.
                 Throwable why = e.getCause() == null ? e : e.getCause();
+                if (AccountingRecord.read(records.get(0)).isPresent()) {
+                    refusedRecords.failed(why);
+                }
                 LOG.log(
                         System.Logger.Level.ERROR,
                         "a record is left out, as the database cannot take it: {0}: {1}",
@@ -256,5 +268,10 @@ public final class Delivery {
     /** Leaves the database. */
     public void close() {
         leave();
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    public Optional<ServiceFault> fault() {
+        return status.fault().or(refusedRecords::fault);
     }
 }

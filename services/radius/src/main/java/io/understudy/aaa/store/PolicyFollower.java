@@ -4,7 +4,9 @@ import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.policy.SecretCount;
 import io.understudy.aaa.policy.UserLimit;
 import io.understudy.aaa.policy.UserTable;
+import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.Health;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.Copies;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.SealedSecrets;
@@ -36,6 +38,7 @@ public final class PolicyFollower {
 
     private final Supplier<PartDatabase> place;
     private final PolicyReader reader;
+    private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
     private final SavedPolicy saved;
     private final BiConsumer<PolicyTables, UserTable> use;
 
@@ -102,6 +105,7 @@ public final class PolicyFollower {
                 catchUp();
             }
             upToDate = writable || position.equals(current.position());
+            status.succeeded();
             if (!problem.isEmpty()) {
                 problem = "";
                 LOG.log(System.Logger.Level.INFO, "devices and users are read again");
@@ -110,6 +114,7 @@ public final class PolicyFollower {
             upToDate = false;
             close();
             tell(e);
+            status.failed(e);
         }
         save();
     }
@@ -238,5 +243,10 @@ public final class PolicyFollower {
     public void close() {
         Copies.close(connection);
         connection = null;
+    }
+
+    /** Returns why its work in the database fails, if it does. Any thread. */
+    public Optional<ServiceFault> fault() {
+        return status.fault();
     }
 }

@@ -3,6 +3,8 @@ package io.understudy.aaa.tacacs;
 import io.understudy.aaa.drop.DropReason;
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.policy.Device;
+import io.understudy.aaa.traffic.FailureCause;
+import io.understudy.aaa.traffic.PortMonitor;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +13,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,7 @@ final class TacacsConnection {
     private final Device device;
     private final InetAddress address;
     private final TacacsDesk desk;
+    private final PortMonitor monitor;
 
     /** Logins that wait for a name or password. */
     private final Map<Integer, Waiting> waiting = new LinkedHashMap<>();
@@ -38,7 +42,8 @@ final class TacacsConnection {
     /** A login that waits for what a user types. */
     private record Waiting(LoginStart start, int next) {}
 
-    TacacsConnection(Socket socket, Device device, TacacsDesk desk) {
+    TacacsConnection(Socket socket, Device device, TacacsDesk desk, PortMonitor monitor) {
+        this.monitor = monitor;
         this.socket = socket;
         this.device = device;
         this.address = socket.getInetAddress();
@@ -70,6 +75,7 @@ final class TacacsConnection {
                     return DropReason.WRONG_SECRET;
                 }
                 if (answer != null) {
+                    report(packet.type(), answer);
                     out.write(packet.answer(answer).bytes(device.secret()));
                 }
                 if (!several && waiting.isEmpty()) {
@@ -80,6 +86,18 @@ final class TacacsConnection {
             return DropReason.MALFORMED;
         } catch (SocketTimeoutException e) {
             return null;
+        }
+    }
+
+    /** A prompt for the name or password is neither a success nor a failure. */
+    private void report(int type, byte[] answer) {
+        boolean login = type == TacacsPacket.LOGIN;
+        if (type == TacacsPacket.ACCOUNTING && Arrays.equals(answer, error(type))) {
+            monitor.failed(FailureCause.NOT_STORED, address);
+        } else if (answer[0] == (login ? LoginReply.ERROR : AdminRequest.UNDECIDED)) {
+            monitor.failed(FailureCause.UNDECIDED, address);
+        } else if (!login || answer[0] == LoginReply.PASS || answer[0] == LoginReply.FAIL) {
+            monitor.served(address);
         }
     }
 

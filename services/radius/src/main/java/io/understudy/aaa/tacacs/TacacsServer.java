@@ -1,9 +1,9 @@
 package io.understudy.aaa.tacacs;
 
 import io.understudy.aaa.drop.DropReason;
-import io.understudy.aaa.drop.Drops;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.traffic.PortMonitor;
 import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class TacacsServer implements Closeable {
     private final int port;
     private final Supplier<Set<InetAddress>> addresses;
     private final Supplier<Optional<Policy>> policies;
-    private final Drops drops;
+    private final PortMonitor monitor;
     private final TacacsDesk desk;
     private final Selector selector = Selector.open();
     private final Map<InetAddress, ServerSocketChannel> open = new HashMap<>();
@@ -59,13 +59,13 @@ public final class TacacsServer implements Closeable {
             int port,
             Supplier<Set<InetAddress>> addresses,
             Supplier<Optional<Policy>> policies,
-            Drops drops,
+            PortMonitor monitor,
             TacacsDesk desk)
             throws IOException {
         this.port = port;
         this.addresses = addresses;
         this.policies = policies;
-        this.drops = drops;
+        this.monitor = monitor;
         this.desk = desk;
         look();
         if (open.isEmpty()) {
@@ -137,7 +137,7 @@ public final class TacacsServer implements Closeable {
             if (channel != null) {
                 DropReason reason = begin(channel);
                 if (reason != null) {
-                    drops.count(reason, (InetSocketAddress) channel.getRemoteAddress());
+                    monitor.dropped(reason, (InetSocketAddress) channel.getRemoteAddress());
                     channel.close();
                 }
             }
@@ -175,14 +175,15 @@ public final class TacacsServer implements Closeable {
     private void serve(SocketChannel channel, Device device, InetSocketAddress from) {
         try (channel) {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            DropReason reason = new TacacsConnection(channel.socket(), device, desk).serve();
+            DropReason reason =
+                    new TacacsConnection(channel.socket(), device, desk, monitor).serve();
             if (reason != null) {
-                drops.count(reason, from);
+                monitor.dropped(reason, from);
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "a device has gone in the middle", e);
         } catch (RuntimeException | Error e) {
-            drops.count(DropReason.FAILED, from);
+            monitor.dropped(DropReason.FAILED, from);
             LOG.log(System.Logger.Level.ERROR, "a connection of " + from + " failed", e);
         } finally {
             connections.remove(channel);

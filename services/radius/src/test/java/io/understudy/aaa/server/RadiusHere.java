@@ -3,6 +3,7 @@ package io.understudy.aaa.server;
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.part.health.Health;
+import io.understudy.part.health.ServiceFault;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -89,6 +91,10 @@ final class RadiusHere implements Closeable {
 
     Health health() {
         return server.checkHealth();
+    }
+
+    List<ServiceFault> faults() {
+        return server.faults();
     }
 
     int loginPort() {

@@ -17,6 +17,9 @@ import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.PolicyFile;
+import io.understudy.aaa.traffic.ClientTraffic;
+import io.understudy.aaa.traffic.PortMonitor;
+import io.understudy.aaa.traffic.Protocol;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -131,7 +134,11 @@ class TacacsServerTest {
                         port,
                         () -> Set.of(InetAddress.getLoopbackAddress()),
                         () -> Optional.of(policy),
-                        new Drops(),
+                        new PortMonitor(
+                                Protocol.TACACS,
+                                new Drops(),
+                                new ClientTraffic(
+                                        policy::device, Clock.systemUTC(), System::nanoTime)),
                         desk(Optional.of(policy)));
         device = new TacacsClient(port, SECRET, new Random(1));
     }

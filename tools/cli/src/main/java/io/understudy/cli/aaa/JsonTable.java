@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  */
 final class JsonTable {
 
-    private static final Set<String> TIMES = Set.of("ends", "since", "ended");
+    private static final Set<String> TIMES =
+            Set.of("ends", "since", "ended", "lastSuccess", "lastFailure");
 
     private final Console console;
 

@@ -60,7 +60,19 @@ final class RadiusClientCommands extends CommandGroup {
 
     @Command
     int list(@Mixin NodeOptions node, @Mixin ListOptions list) {
-        return list.print(console, node, RESOURCE, "", "name", "address", "kind", "signed", "note");
+        return list.print(
+                console,
+                node,
+                RESOURCE,
+                "",
+                "name",
+                "address",
+                "kind",
+                "signed",
+                "note",
+                "lastSuccess",
+                "lastFailure",
+                "lastFailureCause");
     }
 
     @Command
