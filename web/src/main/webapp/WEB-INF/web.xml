@@ -26,8 +26,9 @@
     <property><name>fish.payara.connection-validation-method</name><value>custom-validation</value></property>
     <property><name>fish.payara.validation-classname</name><value>org.glassfish.api.jdbc.validation.JDBC40ConnectionValidation</value></property>
     <property><name>fish.payara.pool-resize-quantity</name><value>1</value></property>
-    <max-pool-size>6</max-pool-size>
+    <max-pool-size>4</max-pool-size>
     <min-pool-size>0</min-pool-size>
+    <max-idle-time>60</max-idle-time>
   </data-source>
   <data-source>
     <name>java:app/jdbc/devices</name>
@@ -36,8 +37,9 @@
     <property><name>fish.payara.connection-validation-method</name><value>custom-validation</value></property>
     <property><name>fish.payara.validation-classname</name><value>org.glassfish.api.jdbc.validation.JDBC40ConnectionValidation</value></property>
     <property><name>fish.payara.pool-resize-quantity</name><value>1</value></property>
-    <max-pool-size>6</max-pool-size>
+    <max-pool-size>4</max-pool-size>
     <min-pool-size>0</min-pool-size>
+    <max-idle-time>60</max-idle-time>
   </data-source>
   <data-source>
     <name>java:app/jdbc/licences</name>
@@ -46,8 +48,9 @@
     <property><name>fish.payara.connection-validation-method</name><value>custom-validation</value></property>
     <property><name>fish.payara.validation-classname</name><value>org.glassfish.api.jdbc.validation.JDBC40ConnectionValidation</value></property>
     <property><name>fish.payara.pool-resize-quantity</name><value>1</value></property>
-    <max-pool-size>6</max-pool-size>
+    <max-pool-size>4</max-pool-size>
     <min-pool-size>0</min-pool-size>
+    <max-idle-time>60</max-idle-time>
   </data-source>
   <data-source>
     <name>java:app/jdbc/presence</name>
@@ -56,7 +59,8 @@
     <property><name>fish.payara.connection-validation-method</name><value>custom-validation</value></property>
     <property><name>fish.payara.validation-classname</name><value>org.glassfish.api.jdbc.validation.JDBC40ConnectionValidation</value></property>
     <property><name>fish.payara.pool-resize-quantity</name><value>1</value></property>
-    <max-pool-size>6</max-pool-size>
+    <max-pool-size>4</max-pool-size>
     <min-pool-size>0</min-pool-size>
+    <max-idle-time>60</max-idle-time>
   </data-source>
 </web-app>

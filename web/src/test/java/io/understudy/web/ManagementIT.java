@@ -49,6 +49,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -157,6 +158,32 @@ class ManagementIT {
         postgres.query("SELECT pg_terminate_backend(" + first + ", 60000)");
 
         assertNotEquals(first, backend());
+    }
+
+    @Test
+    void aDatabaseWithoutFreeConnectionsIsNamedAsTheCause() throws Exception {
+        List<Connection> held = new ArrayList<>();
+        try {
+            assertThrows(
+                    SQLException.class,
+                    () -> {
+                        while (held.size() < 200) {
+                            held.add(postgres.place().connect(PartDatabase.Wanted.WRITABLE));
+                        }
+                    });
+
+            HttpResponse<String> refused = get("api/v1/presence/users").join();
+
+            assertEquals(503, refused.statusCode());
+            assertTrue(refused.body().contains("has run out of connections"), refused.body());
+        } finally {
+            for (Connection connection : held) {
+                connection.close();
+            }
+        }
+        await().atMost(LIMIT)
+                .pollInSameThread()
+                .until(() -> get("api/v1/presence/users").join().statusCode() == 200);
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 public class Bulkhead {
 
     /** Running transactions for each service; also the size of its connection pool. */
-    static final int MAX_RUNNING = 6;
+    static final int MAX_RUNNING = 4;
 
     /** Running and waiting transactions of all services. A listener has 48 threads. */
     static final int MAX_ADMITTED = 30;

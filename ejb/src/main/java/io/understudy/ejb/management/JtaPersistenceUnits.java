@@ -53,6 +53,8 @@ public class JtaPersistenceUnits implements PersistenceUnits {
         // Enlists the transaction's connection, so that no unit starts without its database.
         try (Connection connection = pool(service).getConnection()) {
             connection.unwrap(Reconnectable.class).reconnectIfClosed();
+        } catch (SQLException e) {
+            throw dataSource(service).causeOf(e);
         }
         EntityManager entityManager =
                 factories.computeIfAbsent(service, this::start).createEntityManager();

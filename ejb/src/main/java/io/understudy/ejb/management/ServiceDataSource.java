@@ -1,5 +1,6 @@
 package io.understudy.ejb.management;
 
+import io.understudy.part.control.DatabaseErrors;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.Copies;
 import io.understudy.part.store.PartDatabase;
@@ -98,6 +99,7 @@ public class ServiceDataSource implements DataSource {
             throw new SQLException("The database has moved", "08001");
         }
         open.add(connection);
+        lastFailure = null;
     }
 
     private synchronized void recordFailure(PartDatabase database, SQLException failure) {
@@ -105,6 +107,13 @@ public class ServiceDataSource implements DataSource {
             lastFailure = failure;
             lastFailureNanos = System.nanoTime();
         }
+    }
+
+    /** Returns the server's refusal if it is full, which the pool reports without an SQL state. */
+    synchronized SQLException causeOf(SQLException poolFailure) {
+        return lastFailure != null && DatabaseErrors.isOutOfConnections(lastFailure)
+                ? lastFailure
+                : poolFailure;
     }
 
     private void discard(Connection connection) {

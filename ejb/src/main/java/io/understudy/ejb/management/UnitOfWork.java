@@ -1,5 +1,6 @@
 package io.understudy.ejb.management;
 
+import io.understudy.part.control.DatabaseErrors;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.WriteLock;
 import jakarta.persistence.EntityManager;
@@ -36,10 +37,28 @@ public final class UnitOfWork {
                 // Fails on a standby, whose rows may be stale.
                 statement.execute("SET TRANSACTION READ WRITE");
             } catch (SQLException e) {
+                if (database.addresses().contains(",")) {
+                    failIfPrimaryIsFull();
+                }
                 throw new SQLException("No writable database: " + e.getMessage(), "25006");
             }
             WriteLock.acquire(connection, database);
             locked = true;
+        }
+    }
+
+    /**
+     * The driver turns to the standby without saying why the primary, the first address, refused.
+     */
+    private void failIfPrimaryIsFull() throws SQLException {
+        try {
+            database.at(database.addresses().split(",", 2)[0])
+                    .connect(PartDatabase.Wanted.WRITABLE)
+                    .close();
+        } catch (SQLException e) {
+            if (DatabaseErrors.isOutOfConnections(e)) {
+                throw e;
+            }
         }
     }
 }

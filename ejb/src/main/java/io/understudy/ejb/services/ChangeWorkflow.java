@@ -2,8 +2,10 @@ package io.understudy.ejb.services;
 
 import static io.understudy.ejb.services.SettingValues.invalid;
 
+import io.understudy.core.capacity.ConnectionBudget;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
+import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
@@ -32,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One change of one service. Everything is checked first. Then the settings are stored, the nodes
@@ -121,6 +124,9 @@ final class ChangeWorkflow {
                         .orElseGet(() -> new GroupEditor(node.node().clusterName(), nodes));
         editor.add(type, choice, wanted.external(), databasePort(hosts));
         changes.addAll(editor.changes());
+        if (deployment.isEmpty()) {
+            layout.instance(wanted.instance()).ifPresent(this::warnOfFewConnections);
+        }
         if (!before.instance().isEmpty()
                 && layout.instance(before.instance()).isPresent()
                 && !before.instance().equals(wanted.instance())) {
@@ -137,6 +143,31 @@ final class ChangeWorkflow {
                 Optional.of(editor)
                         .filter(edited -> !edited.changes().isEmpty())
                         .map(GroupEditor::text));
+    }
+
+    /** A service uses the first database of its instance. */
+    private void warnOfFewConnections(InstanceConfiguration instance) {
+        if (instance.databases().isEmpty()) {
+            return;
+        }
+        String database = instance.databases().get(0).name();
+        long enabled =
+                Stream.of(ServiceType.values())
+                        .flatMap(other -> layout.find(other).stream())
+                        .filter(other -> other.instance().name().equals(instance.name()))
+                        .count();
+        Optional<ConnectionBudget.Peak> peak = node.connectionPeak(instance.name(), database);
+        int missing = peak.map(found -> ConnectionBudget.shortfall(found, (int) enabled)).orElse(0);
+        if (missing > 0) {
+            warn(
+                    Phrase.of(
+                            "capacity.little-room",
+                            database,
+                            peak.get().limit(),
+                            peak.get().used(),
+                            ConnectionBudget.PER_SERVICE,
+                            missing));
+        }
     }
 
     void configure(Map<String, String> settings, Optional<String> version)

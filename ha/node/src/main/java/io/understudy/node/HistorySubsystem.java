@@ -1,21 +1,32 @@
 package io.understudy.node;
 
 import io.understudy.cluster.events.EventLog;
+import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.availability.HistoryTask;
+import io.understudy.node.availability.HostHistory;
+import io.understudy.node.capacity.ConnectionCheck;
+import io.understudy.node.capacity.DiskCheck;
+import io.understudy.node.capacity.Disks;
 import io.understudy.node.configuration.RecentChanges;
 import io.understudy.node.history.DecisionRecorder;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.history.Moves;
+import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.SplitRepository;
 import io.understudy.node.status.EventTimes;
+import io.understudy.storage.replica.Replica;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The events, moves, configuration changes and recovery decisions that a node records. */
@@ -65,13 +76,34 @@ record HistorySubsystem(
         HistoryTask task =
                 new HistoryTask(
                         availability,
-                        context.data().resolve("availability.jsonl"),
+                        context.data(),
                         node.server(),
                         node.client(),
                         node::view,
                         () -> presentPeers(node));
         context.resources().add(task);
         task.start();
+    }
+
+    /** Registers the checks of connections and disks, which also feed the host history. */
+    void watchCapacity(NodeContext context, Recoveries recoveries) {
+        String node = context.node().name().value();
+        Supplier<List<InstanceConfiguration>> instances =
+                () ->
+                        recoveries.loops().values().stream()
+                                .map(loop -> loop.parts().instance())
+                                .toList();
+        ConnectionCheck.Counts counts =
+                (instance, database) -> {
+                    Optional<Replica> replica = recoveries.engine(instance, database);
+                    return replica.isPresent() ? replica.get().connections() : Optional.empty();
+                };
+        HostHistory hosts = availability.hosts();
+        ConnectionCheck connections = new ConnectionCheck(node, instances, counts, hosts);
+        DiskCheck disks =
+                new DiskCheck(node, () -> Disks.measure(context.data(), instances.get()), hosts);
+        context.checks().register("database-connections", Duration.ofSeconds(1), connections);
+        context.checks().register("disk-forecast", Duration.ofSeconds(30), disks);
     }
 
     private static Map<NodeName, Boolean> presentPeers(NodeAccess node) {

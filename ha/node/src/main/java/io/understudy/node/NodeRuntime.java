@@ -77,6 +77,7 @@ public final class NodeRuntime implements AutoCloseable {
                                     node, context, cluster, recoveries, history.events()));
             access = apis.createModuleApi(host.served());
             history.keepAvailability(context, access);
+            history.watchCapacity(context, recoveries);
 
             cluster.start();
             // NODE_STARTED must precede the events of the recovery loops.

@@ -6,6 +6,7 @@ import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.witness.ProductVersion;
+import io.understudy.core.capacity.ConnectionBudget;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -159,6 +160,11 @@ record SharedNode(
             }
         }
         return others;
+    }
+
+    @Override
+    public Optional<ConnectionBudget.Peak> connectionPeak(InstanceName instance, String database) {
+        return availability.hosts().connectionPeak(instance, database);
     }
 
     @Override

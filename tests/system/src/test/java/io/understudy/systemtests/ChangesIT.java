@@ -109,12 +109,12 @@ class ChangesIT {
     @Order(4)
     void databasesWithRaisedSettingsServeAfterTheLossOfTheActiveHost(Cluster cluster)
             throws IOException {
-        cluster.apply(group(cluster, "        settings: { max_connections: 150 }\n"));
+        cluster.apply(group(cluster, "        settings: { max_connections: 300 }\n"));
         cluster.awaitNormal();
         awaitProtected(cluster, Layout.ALPHA);
         Files.writeString(
                 home(cluster, Layout.BETA, SCRIPT).resolve("settings/local.conf"),
-                "max_connections = 170\n");
+                "max_connections = 320\n");
         ShapeDatabase script = database(cluster, SCRIPT, Layout.NODES);
         assertEquals(1, script.write(1));
         awaitConnections(cluster, Layout.BETA);
@@ -140,7 +140,7 @@ class ChangesIT {
 
     /** Waits until both databases on a node, whatever their role, allow what was set for them. */
     private static void awaitConnections(Cluster cluster, String node) {
-        Map.of(Layout.INSTANCE, "150", SCRIPT, "170")
+        Map.of(Layout.INSTANCE, "300", SCRIPT, "320")
                 .forEach(
                         (instance, wanted) -> {
                             ShapeDatabase database = database(cluster, instance, List.of(node));

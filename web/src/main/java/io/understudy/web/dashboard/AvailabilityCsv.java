@@ -32,7 +32,8 @@ final class AvailabilityCsv {
         NODE,
         BACKUP,
         RESULT,
-        PROBLEM
+        PROBLEM,
+        SERVICE
     }
 
     private final AvailabilityView report;
@@ -48,17 +49,23 @@ final class AvailabilityCsv {
     static void write(AvailabilityView report, SheetWriter out) {
         AvailabilityCsv csv = new AvailabilityCsv(report, out);
         out.add(Stream.of(Column.values()).map(c -> c.name().toLowerCase(Locale.ROOT)).toList());
-        csv.addUptime("total", null, report.total());
-        report.instances().forEach(one -> csv.addUptime("uptime", one.instance(), one.uptime()));
-        report.outages().forEach(csv::addOutage);
+        csv.addUptime("total", null, null, report.total());
+        report.instances()
+                .forEach(one -> csv.addUptime("uptime", one.instance(), null, one.uptime()));
+        report.outages().forEach(one -> csv.addOutage("outage", one));
+        for (AvailabilityView.ServiceUptime one : report.services()) {
+            csv.addUptime("service-uptime", one.instance(), one.service(), one.uptime());
+        }
+        report.serviceOutages().forEach(one -> csv.addOutage("service-outage", one));
         report.verifications().forEach(csv::addVerification);
         for (String node : report.missingNodes()) {
             csv.add(Map.of(Column.RECORD, "missing", Column.NODE, node));
         }
     }
 
-    private void addUptime(String kind, String instance, Uptime uptime) {
+    private void addUptime(String kind, String instance, String service, Uptime uptime) {
         Map<Column, Object> row = row(kind, instance, report.from(), report.to());
+        row.put(Column.SERVICE, service);
         row.put(Column.AVAILABILITY_PERCENT, uptime.percent());
         row.put(Column.UP_SECONDS, seconds(uptime.upMillis()));
         row.put(Column.DOWN_SECONDS, seconds(uptime.downMillis()));
@@ -66,9 +73,10 @@ final class AvailabilityCsv {
         add(row);
     }
 
-    private void addOutage(OutagePeriod outage) {
-        Map<Column, Object> row = row("outage", outage.instance(), outage.from(), outage.to());
+    private void addOutage(String kind, OutagePeriod outage) {
+        Map<Column, Object> row = row(kind, outage.instance(), outage.from(), outage.to());
         row.put(Column.DOWN_SECONDS, seconds(outage.millis()));
+        row.put(Column.SERVICE, String.join(" ", outage.services()));
         row.put(Column.CAUSE, outage.cause());
         row.put(Column.MOVE, outage.move());
         row.put(Column.REASON, outage.reason());

@@ -58,7 +58,8 @@ public class AccountCallers {
         try {
             roles.bindRoles(caller);
         } catch (ServiceException e) {
-            if (!e.key().equals("part-database-away")) {
+            if (!e.key().equals("part-database-away")
+                    && e.kind() != ServiceException.Kind.DATABASE_BUSY) {
                 throw e;
             }
             LOG.log(System.Logger.Level.DEBUG, "licence roles cannot be bound yet", e);

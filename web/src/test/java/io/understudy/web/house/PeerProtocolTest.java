@@ -96,6 +96,8 @@ class PeerProtocolTest {
                 new TreeSet<>(
                         Set.of(
                                 "call /alarms",
+                                "call /availability/hosts",
+                                "call /availability/services",
                                 "stream /cluster-backup/discard",
                                 "stream /cluster-backup/probe",
                                 "stream /cluster-backup/replace",

@@ -5,6 +5,7 @@ import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.register.Suffrage;
+import io.understudy.core.capacity.ConnectionBudget;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
@@ -219,6 +220,11 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     @Override
     public AlarmChecks checks() {
         return (name, interval, check) -> {};
+    }
+
+    @Override
+    public Optional<ConnectionBudget.Peak> connectionPeak(InstanceName instance, String database) {
+        return Optional.empty();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.understudy.core.explain;
 
+import io.understudy.core.service.ClientView;
 import io.understudy.core.view.ClusterView.Service;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,7 @@ final class ServiceHealth {
     }
 
     private static boolean clientsDependOn(Observed o, Service s) {
-        return onActive(o, s) && (s.critical() || runsOnBoth(o, s));
+        return onActive(o, s) && ClientView.clientsDependOn(s.critical(), runsOnBoth(o, s));
     }
 
     private static boolean onActive(Observed o, Service s) {
@@ -118,11 +119,11 @@ final class ServiceHealth {
     }
 
     static boolean isDown(Service s) {
-        return is(s, "DOWN") || is(s, "FAILED");
+        return ClientView.of(s.condition(), s.problem() != null) == ClientView.DOWN;
     }
 
     private static boolean isStoppedByHand(Service s) {
-        return is(s, "STOPPED") && s.problem() != null;
+        return ClientView.of(s.condition(), s.problem() != null) == ClientView.STOPPED_BY_HAND;
     }
 
     private static boolean is(Service s, String condition) {

@@ -13,6 +13,9 @@ import java.util.List;
  * @param outages newest first; {@code outageCount} includes those beyond the limit
  * @param verifications newest first; {@code verificationCount} includes those beyond the limit
  * @param missingNodes the nodes whose latest records have not arrived
+ * @param services those that clients depend on
+ * @param serviceOutages newest first, each of one service; limited like {@code outages}
+ * @param intervals the recorded time in up to 60 equal parts; empty if it exceeds 60 hours
  */
 public record AvailabilityView(
         String from,
@@ -25,7 +28,10 @@ public record AvailabilityView(
         int outageCount,
         List<BackupVerification> verifications,
         int verificationCount,
-        List<String> missingNodes) {
+        List<String> missingNodes,
+        List<ServiceUptime> services,
+        List<OutagePeriod> serviceOutages,
+        List<IntervalUptime> intervals) {
 
     /**
      * How a period divides.
@@ -56,16 +62,23 @@ public record AvailabilityView(
     /** One instance in the whole period. */
     public record InstanceUptime(String instance, Uptime uptime, int outages) {}
 
+    /** One service in the whole period. */
+    public record ServiceUptime(String instance, String service, Uptime uptime, int outages) {}
+
+    /** All instances in a part of a day. */
+    public record IntervalUptime(String from, Uptime uptime) {}
+
     /** All instances on one day. */
     public record DailyUptime(String date, Uptime uptime) {}
 
     /**
-     * A time in which no node served an instance, cut to the period of the report.
+     * A time in which an instance or a service was down, cut to the period of the report.
      *
      * @param to null while it lasts
      * @param cause as in the event OUTAGE
      * @param move the {@link io.understudy.core.move.MoveKind} that ended it, or null
      * @param reason the {@link io.understudy.core.ledger.Reason} of that move, or null
+     * @param services those that were down in it
      */
     public record OutagePeriod(
             String instance,
@@ -74,7 +87,8 @@ public record AvailabilityView(
             long millis,
             String cause,
             String move,
-            String reason) {}
+            String reason,
+            List<String> services) {}
 
     /**
      * A restore or restore drill of a database backup, or a check of a cluster backup.

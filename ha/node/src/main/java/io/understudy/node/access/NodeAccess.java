@@ -3,6 +3,7 @@ package io.understudy.node.access;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
+import io.understudy.core.capacity.ConnectionBudget;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -76,6 +77,9 @@ public interface NodeAccess {
 
     /** Returns the whole state as this node sees it. */
     ClusterView view();
+
+    /** Returns the recent peak of a database's connections; empty if none were recorded. */
+    Optional<ConnectionBudget.Peak> connectionPeak(InstanceName instance, String database);
 
     /** Returns where health checks are registered. */
     AlarmChecks checks();

@@ -3,9 +3,11 @@ package io.understudy.node.availability;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.move.Move;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.service.ClientView;
 import io.understudy.core.view.AvailabilityView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.EventView;
+import io.understudy.core.view.HostHistoryView;
 import io.understudy.core.view.LagSample;
 import io.understudy.node.availability.HistoryEntry.Kind;
 import io.understudy.node.face.Availability;
@@ -44,6 +46,9 @@ public final class AvailabilityHistory implements Availability {
     private final Supplier<Set<String>> instances;
     private final UptimeObserver observer;
     private final HistoryStore store = new HistoryStore(MAX_ENTRIES, MAX_VERIFICATIONS);
+    private final UptimeObserver serviceObserver;
+    private final HistoryStore serviceStore = new HistoryStore(MAX_ENTRIES, 0);
+    private final HostHistory hosts;
 
     /** Reports take turns, which bounds their memory and processor time. */
     private final Object reporting = new Object();
@@ -58,14 +63,19 @@ public final class AvailabilityHistory implements Availability {
         this.wall = wall;
         this.instances = instances;
         observer = new UptimeObserver(self.value(), wall.millis());
+        serviceObserver = new UptimeObserver(self.value(), wall.millis());
+        hosts = new HostHistory(self.value(), wall);
     }
 
     /**
      * Notes who serves an instance; to be called several times a second, like {@link #unserved}.
      */
     public void served(InstanceName instance, NodeName active) {
-        Kind kind = active.equals(self) ? Kind.SERVED_HERE : Kind.SERVED_ELSEWHERE;
-        observer.observe(instance.value(), kind, "", wall.millis(), 0);
+        observer.observe(instance.value(), servedBy(active), "", wall.millis(), 0);
+    }
+
+    private Kind servedBy(NodeName active) {
+        return active.equals(self) ? Kind.SERVED_HERE : Kind.SERVED_ELSEWHERE;
     }
 
     /**
@@ -75,6 +85,39 @@ public final class AvailabilityHistory implements Availability {
      */
     public void unserved(InstanceName instance, String cause, Duration silence) {
         observer.observe(instance.value(), Kind.UNSERVED, cause, wall.millis(), silence.toMillis());
+    }
+
+    /**
+     * Notes the state of a service that clients depend on; to be called as often as {@link
+     * #served}.
+     *
+     * @param state on the active node; ignored if there is none
+     */
+    public void service(
+            InstanceName instance, String service, Optional<NodeName> active, ClientView state) {
+        String key = instance + "/" + service;
+        long now = wall.millis();
+        // The start of a service that has just been enabled is no outage.
+        boolean restarting = state == ClientView.STARTING && serviceObserver.isObserving(key);
+        if (active.isEmpty()) {
+            serviceObserver.observe(key, Kind.NO_ACTIVE_NODE, "", now, 0);
+        } else if (state == ClientView.UP) {
+            serviceObserver.observe(key, servedBy(active.get()), "", now, 0);
+        } else if (state == ClientView.STOPPED_BY_HAND) {
+            serviceObserver.observe(key, Kind.UNSERVED, "PARKED", now, 0);
+        } else if (state == ClientView.DOWN || restarting) {
+            serviceObserver.observe(key, Kind.UNSERVED, "FAILED", now, 0);
+        }
+    }
+
+    /** Returns the history of the nodes' resource usage. */
+    public HostHistory hosts() {
+        return hosts;
+    }
+
+    @Override
+    public HostHistoryView hostUsage(Duration period) {
+        return hosts.view(period);
     }
 
     /** Keeps the events that explain an outage. */
@@ -192,7 +235,12 @@ public final class AvailabilityHistory implements Availability {
         synchronized (reporting) {
             Instant now = collect();
             return new ReportCalculator(month, zone, now)
-                    .report(store.select(entry -> true), instances.get(), missingNodes, limit);
+                    .report(
+                            store.select(entry -> true),
+                            serviceStore.select(entry -> true),
+                            instances.get(),
+                            missingNodes,
+                            limit);
         }
     }
 
@@ -200,11 +248,16 @@ public final class AvailabilityHistory implements Availability {
     Instant collect() {
         Instant now = wall.instant();
         observer.drain(now.toEpochMilli()).forEach(store::add);
+        serviceObserver.drain(now.toEpochMilli()).forEach(serviceStore::add);
         return now;
     }
 
     HistoryStore store() {
         return store;
+    }
+
+    HistoryStore serviceStore() {
+        return serviceStore;
     }
 
     void setMissingNodes(List<String> nodes) {

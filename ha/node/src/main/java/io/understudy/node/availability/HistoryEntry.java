@@ -8,6 +8,7 @@ import io.understudy.text.Phrase;
  * One record of the history. Only {@code to} and {@code value} ever change, and they only grow, so
  * nodes may merge their records in any order. Texts that do not apply are empty.
  *
+ * @param instance what it is about: an instance, INSTANCE/SERVICE, INSTANCE/DATABASE or a disk
  * @param node who recorded it
  * @param message the code of a detail that is a message; else null
  * @param from wall time in milliseconds, like {@code to}
@@ -38,7 +39,15 @@ record HistoryEntry(
         /** The subject is the backup; the detail is the problem, if there was one. */
         VERIFICATION,
         /** The value is the highest replication lag in the minute, in bytes. */
-        LAG
+        LAG,
+        /** The node saw no active node for a service; the entries of its instance decide. */
+        NO_ACTIVE_NODE,
+        /** This and the following are the samples of {@link HostHistory}. */
+        CPU,
+        MEMORY,
+        DISK,
+        CONNECTIONS,
+        CONNECTION_LIMIT
     }
 
     /** Shares the few distinct names between the many entries. */

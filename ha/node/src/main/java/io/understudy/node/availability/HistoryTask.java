@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
@@ -28,6 +27,10 @@ public final class HistoryTask implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(HistoryTask.class.getName());
     private static final PeerEndpoint<Cursor, Page> HISTORY =
             PeerEndpoint.call("/availability/history", Cursor.class, Page.class);
+    private static final PeerEndpoint<Cursor, Page> SERVICES =
+            PeerEndpoint.call("/availability/services", Cursor.class, Page.class);
+    private static final PeerEndpoint<Cursor, Page> HOSTS =
+            PeerEndpoint.call("/availability/hosts", Cursor.class, Page.class);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -36,34 +39,43 @@ public final class HistoryTask implements AutoCloseable {
     private static final int ROUNDS_PER_VIEW = 3;
 
     private final AvailabilityHistory history;
-    private final Path path;
-    private final HistoryFile file;
-    private final HistoryReplicator replicator;
+    private final SharedStore instances;
+    private final SharedStore services;
+    private final SharedStore hosts;
+    private final LoadSampler load = new LoadSampler(Path.of("/proc"));
     private final PeerClient client;
     private final Supplier<ClusterView> view;
     private final Supplier<Map<NodeName, Boolean>> peers;
     private final ScheduledExecutorService thread = Threads.scheduler("understudy-history");
     private long rounds;
-    private boolean failing;
 
     /**
      * @param peers the other nodes, and whether each is online
      */
     public HistoryTask(
             AvailabilityHistory history,
-            Path path,
+            Path data,
             PeerServer server,
             PeerClient client,
             Supplier<ClusterView> view,
             Supplier<Map<NodeName, Boolean>> peers) {
         this.history = history;
-        this.path = path;
+
         this.client = client;
         this.view = view;
         this.peers = peers;
-        file = new HistoryFile(path, history.store());
-        replicator = new HistoryReplicator(history.store());
-        server.handle(HISTORY, request -> replicator.pageAfter(request.body()));
+        instances =
+                new SharedStore(
+                        history.store(), data.resolve("availability.jsonl"), HISTORY, server);
+        services =
+                new SharedStore(
+                        history.serviceStore(),
+                        data.resolve("availability-services.jsonl"),
+                        SERVICES,
+                        server);
+        hosts =
+                new SharedStore(
+                        history.hosts().store(), data.resolve("host-history.jsonl"), HOSTS, server);
     }
 
     /** Loads the file in the background, and starts the rounds. */
@@ -77,8 +89,10 @@ public final class HistoryTask implements AutoCloseable {
             replicate();
             if (rounds++ % ROUNDS_PER_VIEW == 0) {
                 history.sampleLag(view.get());
+                history.hosts().dropExpired();
             }
-        } catch (RuntimeException e) {
+            load.sample(history.hosts());
+        } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "The availability history was not updated", e);
         }
         save();
@@ -89,33 +103,20 @@ public final class HistoryTask implements AutoCloseable {
         peers.get()
                 .forEach(
                         (peer, online) -> {
-                            if (!online || !replicator.pull(peer.value(), at -> call(peer, at))) {
+                            if (online && instances.pull(peer)) {
+                                // A peer of an earlier release has neither.
+                                services.pull(peer);
+                                hosts.pull(peer);
+                            } else {
                                 missing.add(peer.value());
                             }
                         });
         history.setMissingNodes(missing);
     }
 
-    private Optional<Page> call(NodeName peer, Cursor cursor) {
-        return client.tryAsk(peer, HISTORY, cursor, CALL_TIMEOUT);
-    }
-
     private void save() {
         history.collect();
-        try {
-            file.save();
-            failing = false;
-        } catch (IOException e) {
-            if (!failing) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Cannot save the availability history to {0} ({1}). Check the free space"
-                                + " and the permissions; saving is retried.",
-                        path,
-                        e);
-            }
-            failing = true;
-        }
+        List.of(instances, services, hosts).forEach(SharedStore::save);
     }
 
     /** Saves once more; waits a second at most. */
@@ -128,5 +129,51 @@ public final class HistoryTask implements AutoCloseable {
         thread.shutdown();
         Threads.awaitTermination(thread, CLOSE_TIMEOUT.toMillis());
         thread.shutdownNow();
+    }
+
+    /**
+     * A store with its own file and endpoint, so that no release is given entries that it would
+     * misread.
+     */
+    private final class SharedStore {
+        private final Path path;
+        private final HistoryFile file;
+        private final HistoryReplicator replicator;
+        private final PeerEndpoint<Cursor, Page> endpoint;
+        private boolean failing;
+
+        SharedStore(
+                HistoryStore store,
+                Path path,
+                PeerEndpoint<Cursor, Page> endpoint,
+                PeerServer server) {
+            this.path = path;
+            this.endpoint = endpoint;
+            file = new HistoryFile(path, store);
+            replicator = new HistoryReplicator(store);
+            server.handle(endpoint, request -> replicator.pageAfter(request.body()));
+        }
+
+        boolean pull(NodeName peer) {
+            return replicator.pull(
+                    peer.value(), cursor -> client.tryAsk(peer, endpoint, cursor, CALL_TIMEOUT));
+        }
+
+        void save() {
+            try {
+                file.save();
+                failing = false;
+            } catch (IOException e) {
+                if (!failing) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "Cannot save the availability history to {0} ({1}). Check the free space"
+                                    + " and the permissions; saving is retried.",
+                            path,
+                            e);
+                }
+                failing = true;
+            }
+        }
     }
 }

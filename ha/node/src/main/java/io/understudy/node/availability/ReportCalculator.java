@@ -4,9 +4,12 @@ import io.understudy.core.view.AvailabilityView;
 import io.understudy.core.view.AvailabilityView.BackupVerification;
 import io.understudy.core.view.AvailabilityView.DailyUptime;
 import io.understudy.core.view.AvailabilityView.InstanceUptime;
+import io.understudy.core.view.AvailabilityView.IntervalUptime;
 import io.understudy.core.view.AvailabilityView.OutagePeriod;
+import io.understudy.core.view.AvailabilityView.ServiceUptime;
 import io.understudy.core.view.AvailabilityView.Uptime;
 import io.understudy.node.availability.HistoryEntry.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -23,6 +26,8 @@ import java.util.TreeMap;
 final class ReportCalculator {
 
     private static final int RECENT_DAYS = 30;
+    private static final int MAX_INTERVALS = 60;
+    private static final List<Integer> INTERVAL_MINUTES = List.of(1, 5, 15, 30, 60);
 
     private final LocalDate firstDay;
     private final ZoneId zone;
@@ -52,6 +57,7 @@ final class ReportCalculator {
      */
     AvailabilityView report(
             List<HistoryEntry> entries,
+            List<HistoryEntry> serviceEntries,
             Collection<String> configured,
             List<String> missingNodes,
             int limit) {
@@ -62,17 +68,31 @@ final class ReportCalculator {
         List<Timeline> timelines = new ArrayList<>();
         List<InstanceUptime> instances = new ArrayList<>();
         List<OutagePeriod> outages = new ArrayList<>();
-        byInstance.forEach(
-                (name, own) -> {
-                    Timeline timeline = new Timeline(name, own, from, to);
-                    if (!timeline.isEmpty() || configured.contains(name)) {
-                        List<OutagePeriod> found = timeline.outages(now);
-                        timelines.add(timeline);
-                        instances.add(
-                                new InstanceUptime(name, timeline.uptime(from, to), found.size()));
-                        outages.addAll(found);
-                    }
-                });
+        List<ServiceUptime> services = new ArrayList<>();
+        List<OutagePeriod> serviceOutages = new ArrayList<>();
+        Map<String, Map<String, List<HistoryEntry>>> byService = byService(serviceEntries);
+        for (String name : byInstance.keySet()) {
+            InstanceTimelines own =
+                    InstanceTimelines.of(
+                            name,
+                            byInstance.get(name),
+                            byService.getOrDefault(name, Map.of()),
+                            from,
+                            to);
+            if (!own.whole().isEmpty() || configured.contains(name)) {
+                List<OutagePeriod> found = own.whole().outages(now, own.services());
+                timelines.add(own.whole());
+                instances.add(new InstanceUptime(name, own.whole().uptime(from, to), found.size()));
+                outages.addAll(found);
+            }
+            for (String service : own.services().keySet()) {
+                Timeline timeline = own.services().get(service);
+                List<OutagePeriod> found = timeline.outages(now, Map.of(service, timeline));
+                services.add(
+                        new ServiceUptime(name, service, timeline.uptime(from, to), found.size()));
+                serviceOutages.addAll(found);
+            }
+        }
         List<BackupVerification> verifications = verifications(entries);
         return new AvailabilityView(
                 Instant.ofEpochMilli(from).toString(),
@@ -85,7 +105,41 @@ final class ReportCalculator {
                 outages.size(),
                 verifications.stream().limit(limit).toList(),
                 verifications.size(),
-                missingNodes);
+                missingNodes,
+                services,
+                newest(serviceOutages, limit),
+                intervals(timelines));
+    }
+
+    /** Groups entries by instance, then by service. */
+    private static Map<String, Map<String, List<HistoryEntry>>> byService(
+            List<HistoryEntry> entries) {
+        Map<String, Map<String, List<HistoryEntry>>> grouped = new TreeMap<>();
+        for (HistoryEntry entry : entries) {
+            String[] names = entry.instance().split("/", 2);
+            grouped.computeIfAbsent(names[0], any -> new TreeMap<>())
+                    .computeIfAbsent(names[names.length - 1], any -> new ArrayList<>())
+                    .add(entry);
+        }
+        return grouped;
+    }
+
+    private static List<IntervalUptime> intervals(List<Timeline> timelines) {
+        long first = timelines.stream().flatMapToLong(Timeline::bounds).min().orElse(0);
+        long last = timelines.stream().flatMapToLong(Timeline::bounds).max().orElse(0);
+        List<IntervalUptime> intervals = new ArrayList<>();
+        for (int minutes : INTERVAL_MINUTES) {
+            long step = Duration.ofMinutes(minutes).toMillis();
+            long start = first / step * step;
+            if (last - start <= MAX_INTERVALS * step) {
+                for (long at = start; at < last; at += step) {
+                    Uptime uptime = sum(timelines, Math.max(first, at), Math.min(last, at + step));
+                    intervals.add(new IntervalUptime(Instant.ofEpochMilli(at).toString(), uptime));
+                }
+                break;
+            }
+        }
+        return intervals;
     }
 
     private static List<OutagePeriod> newest(List<OutagePeriod> outages, int limit) {

@@ -13,8 +13,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
-/** When one instance was up and down in a period, from the records of all nodes. Pure. */
+/**
+ * When one instance or service was up and down in a period, from the records of all nodes. Pure.
+ */
 final class Timeline {
 
     private static final List<Kind> BY_PRECEDENCE =
@@ -38,8 +41,14 @@ final class Timeline {
     /**
      * @param entries all that are kept of the instance; those before it was first served are
      *     ignored, as setting it up is no outage
+     * @param overrides count before all entries
      */
-    Timeline(String instance, List<HistoryEntry> entries, long from, long to) {
+    Timeline(
+            String instance,
+            List<HistoryEntry> entries,
+            List<HistoryEntry> overrides,
+            long from,
+            long to) {
         this.instance = instance;
         long firstServed =
                 entries.stream()
@@ -47,6 +56,7 @@ final class Timeline {
                         .mapToLong(HistoryEntry::from)
                         .min()
                         .orElse(to);
+        overrides.forEach(entry -> fillGaps(entry, Math.max(from, firstServed), to));
         for (Kind kind : BY_PRECEDENCE) {
             entries.stream()
                     .filter(entry -> entry.kind() == kind)
@@ -95,6 +105,29 @@ final class Timeline {
         return segments.isEmpty();
     }
 
+    /** Returns the first and the last recorded moment, if there are any. */
+    LongStream bounds() {
+        return isEmpty()
+                ? LongStream.empty()
+                : LongStream.of(segments.firstKey(), segments.lastEntry().getValue().to());
+    }
+
+    /** Returns the downtime as entries for another timeline. */
+    List<HistoryEntry> downtime() {
+        return segments.values().stream()
+                .filter(part -> !isUp(part.source()))
+                .map(
+                        part ->
+                                HistoryEntry.span(
+                                        Kind.UNSERVED,
+                                        instance,
+                                        part.source().node(),
+                                        part.from(),
+                                        part.to(),
+                                        part.source().subject()))
+                .toList();
+    }
+
     Uptime uptime(long from, long to) {
         long up = 0;
         long down = 0;
@@ -109,8 +142,12 @@ final class Timeline {
         return Uptime.of(up, down, to - from - up - down);
     }
 
-    /** Returns the outages, oldest first. One that reaches {@code now} is still going on. */
-    List<OutagePeriod> outages(long now) {
+    /**
+     * Returns the outages, oldest first. One that reaches {@code now} is still going on.
+     *
+     * @param services by name; each outage lists those that were down in it
+     */
+    List<OutagePeriod> outages(long now, Map<String, Timeline> services) {
         List<OutagePeriod> outages = new ArrayList<>();
         List<Segment> parts = new ArrayList<>();
         for (Segment segment : segments.values()) {
@@ -118,7 +155,7 @@ final class Timeline {
                 parts.add(segment);
                 Segment next = segments.get(segment.to());
                 if (next == null || isUp(next.source())) {
-                    outages.add(outage(parts, now));
+                    outages.add(outage(parts, now, services));
                     parts.clear();
                 }
             }
@@ -126,7 +163,7 @@ final class Timeline {
         return outages;
     }
 
-    private OutagePeriod outage(List<Segment> parts, long now) {
+    private OutagePeriod outage(List<Segment> parts, long now, Map<String, Timeline> services) {
         long from = parts.get(0).from();
         long to = parts.get(parts.size() - 1).to();
         Optional<HistoryEntry> move = overlapping(moves, from, to);
@@ -142,7 +179,10 @@ final class Timeline {
                 to - from,
                 cause,
                 move.map(HistoryEntry::subject).orElse(null),
-                move.map(HistoryEntry::detail).orElse(null));
+                move.map(HistoryEntry::detail).orElse(null),
+                services.keySet().stream()
+                        .filter(name -> services.get(name).uptime(from, to).downMillis() > 0)
+                        .toList());
     }
 
     /** Returns the entry that ends first after the middle of an outage, if it overlaps that. */

@@ -59,6 +59,10 @@ final class UptimeObserver {
         open.put(instance, HistoryEntry.span(kind, instance, node, from, now, cause));
     }
 
+    synchronized boolean isObserving(String instance) {
+        return open.containsKey(instance);
+    }
+
     private static boolean reaches(HistoryEntry span, long now) {
         return Math.abs(now - span.to()) <= MAX_PAUSE_MILLIS;
     }

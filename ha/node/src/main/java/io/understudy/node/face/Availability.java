@@ -1,13 +1,15 @@
 package io.understudy.node.face;
 
 import io.understudy.core.view.AvailabilityView;
+import io.understudy.core.view.HostHistoryView;
 import io.understudy.core.view.LagSample;
+import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** The history of availability and replication lag. Answers from memory. */
+/** The history of availability, replication lag and resource usage. Answers from memory. */
 public interface Availability {
 
     /**
@@ -20,4 +22,7 @@ public interface Availability {
 
     /** Returns the replication lag of the last 60 minutes, oldest first. */
     List<LagSample> replicationLag();
+
+    /** Returns the resource usage of all nodes in the period up to now, of which a week is kept. */
+    HostHistoryView hostUsage(Duration period);
 }

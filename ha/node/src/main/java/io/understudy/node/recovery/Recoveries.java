@@ -24,6 +24,7 @@ import io.understudy.core.recovery.Refusal;
 import io.understudy.core.recovery.Settings;
 import io.understudy.core.recovery.TakeoverRehearsal;
 import io.understudy.core.service.ServiceCondition;
+import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
 import io.understudy.core.view.ClusterView;
 import io.understudy.host.child.GuardLink;
@@ -164,6 +165,11 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
 
     Observations.Observed observed(InstanceName instance) {
         return observations.of(instance);
+    }
+
+    /** Returns the services of an instance as they were observed last. Never blocks. */
+    public List<ServiceFacts> services(InstanceName instance) {
+        return observed(instance).services();
     }
 
     public Optional<Replica> engine(InstanceName instance, String database) {

@@ -15,6 +15,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.recovery.Obstacle;
 import io.understudy.core.recovery.Phase;
+import io.understudy.core.service.ClientView;
 import io.understudy.core.state.Gravity;
 import io.understudy.core.state.NodeStatus;
 import io.understudy.core.state.PairStates;
@@ -252,6 +253,21 @@ public record ClusterViews(
                 : seen(n, i)
                         .filter(of -> of.stops().contains("START_SERVICE DEGRADED"))
                         .isPresent();
+    }
+
+    /** Returns how the services of {@code i} on {@code n} appear to clients. Cheap as well. */
+    Map<String, ClientView> services(NodeName n, InstanceConfiguration i) {
+        Map<String, ClientView> byName = new HashMap<>();
+        if (n.equals(node.name())) {
+            for (var s : recoveries.services(i.name())) {
+                byName.put(s.name(), ClientView.of(s.condition().name(), s.problem().isPresent()));
+            }
+        } else {
+            for (var s : seen(n, i).map(NodeReport.OfInstance::services).orElse(List.of())) {
+                byName.put(s.name(), ClientView.of(s.condition(), s.problem() != null));
+            }
+        }
+        return byName;
     }
 
     /** Returns the epoch of the tenure that this node has, or had last. Cheap as well. */

@@ -5,11 +5,14 @@ import io.understudy.core.alarm.AlarmMetrics;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.core.config.service.RunsOn;
+import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.metric.Metric;
 import io.understudy.core.metric.Sample;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
+import io.understudy.core.service.ClientView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.DirectoryView;
 import io.understudy.core.view.EventView;
@@ -84,8 +87,8 @@ public final class Measurements {
         long now = nanos.getAsLong();
         for (GroupConfiguration group : configurations.groups()) {
             for (InstanceConfiguration instance : group.instances()) {
-                Optional<NodeName> active =
-                        views.active(instance).filter(n -> !views.degraded(n, instance));
+                Optional<NodeName> holder = views.active(instance);
+                Optional<NodeName> active = holder.filter(n -> !views.degraded(n, instance));
                 Optional<Long> heard =
                         active.isPresent()
                                 ? Optional.empty()
@@ -104,6 +107,21 @@ public final class Measurements {
                             OutageEvents.cause(views.obstacles(instance)),
                             Duration.ofNanos(now - heard.orElse(now)));
                 }
+                lookAtServices(instance, holder);
+            }
+        }
+    }
+
+    private void lookAtServices(InstanceConfiguration instance, Optional<NodeName> active) {
+        Map<String, ClientView> seen =
+                active.map(name -> views.services(name, instance)).orElse(Map.of());
+        for (ServiceConfiguration service : instance.services()) {
+            if (ClientView.clientsDependOn(service.critical(), service.runs() == RunsOn.BOTH)) {
+                availability.service(
+                        instance.name(),
+                        service.name(),
+                        active,
+                        seen.getOrDefault(service.name(), ClientView.IDLE));
             }
         }
     }

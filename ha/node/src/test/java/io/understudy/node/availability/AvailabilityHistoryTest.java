@@ -9,20 +9,26 @@ import io.understudy.core.move.Move;
 import io.understudy.core.move.MoveKind;
 import io.understudy.core.move.MovePhase;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.service.ClientView;
 import io.understudy.core.view.AvailabilityView;
 import io.understudy.core.view.AvailabilityView.OutagePeriod;
 import io.understudy.core.view.AvailabilityView.Uptime;
 import io.understudy.core.view.EventView;
 import io.understudy.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reports from the observations of two nodes, on a clock that the test moves. */
 class AvailabilityHistoryTest {
@@ -63,6 +69,7 @@ class AvailabilityHistoryTest {
     private static void copy(AvailabilityHistory from, AvailabilityHistory to) {
         from.collect();
         from.store().select(entry -> true).forEach(to.store()::add);
+        from.serviceStore().select(entry -> true).forEach(to.serviceStore()::add);
     }
 
     private EventView event(String code, Map<String, String> details) {
@@ -107,7 +114,14 @@ class AvailabilityHistoryTest {
         assertEquals(
                 List.of(
                         new OutagePeriod(
-                                "nms", at(98), at(101), 3000, "FAILED", "FAILOVER", "PEER_DOWN")),
+                                "nms",
+                                at(98),
+                                at(101),
+                                3000,
+                                "FAILED",
+                                "FAILOVER",
+                                "PEER_DOWN",
+                                List.of())),
                 report.outages());
         assertEquals(98.5, report.total().percent());
     }
@@ -118,7 +132,9 @@ class AvailabilityHistoryTest {
         during(5, seesNone(alpha, "FAILED", 0));
         during(175, seesNone(alpha, "PARKED", 0));
         assertEquals(
-                List.of(new OutagePeriod("nms", at(540), null, 180_000, "PARKED", null, null)),
+                List.of(
+                        new OutagePeriod(
+                                "nms", at(540), null, 180_000, "PARKED", null, null, List.of())),
                 report(alpha, null).outages());
         assertEquals(at(600), report(alpha, "2026-03").outages().get(0).to());
         assertEquals(90.0, report(alpha, "2026-03").total().percent());
@@ -145,7 +161,9 @@ class AvailabilityHistoryTest {
         assertEquals(0, report(alpha, null).total().downMillis());
         alpha.happened(outage);
         assertEquals(
-                List.of(new OutagePeriod("nms", at(60), at(300), 240_000, "OFF", null, null)),
+                List.of(
+                        new OutagePeriod(
+                                "nms", at(60), at(300), 240_000, "OFF", null, null, List.of())),
                 report(alpha, null).outages());
     }
 
@@ -185,5 +203,120 @@ class AvailabilityHistoryTest {
                                 false,
                                 Phrase.plain("rows are missing"))),
                 april.verifications());
+    }
+
+    private static Runnable radius(AvailabilityHistory node, NodeName active, ClientView state) {
+        return () -> {
+            node.service(NMS, "radius", Optional.ofNullable(active), state);
+            node.service(NMS, "web", Optional.ofNullable(active), ClientView.UP);
+        };
+    }
+
+    private static List<String> downtimes(AvailabilityView report) {
+        return report.services().stream()
+                .map(one -> one.service() + " " + one.uptime().downMillis())
+                .toList();
+    }
+
+    @Test
+    void aStoppedServiceCountsForItselfAndItsInstanceButItsFirstStartDoesNot() {
+        during(40, sees(alpha, ALPHA), radius(alpha, ALPHA, ClientView.STARTING));
+        during(60, sees(alpha, ALPHA), radius(alpha, ALPHA, ClientView.UP));
+        during(40, sees(alpha, ALPHA), radius(alpha, ALPHA, ClientView.STOPPED_BY_HAND));
+        assertNull(report(alpha, null).serviceOutages().get(0).to());
+        during(10, sees(alpha, ALPHA), radius(alpha, ALPHA, ClientView.STARTING));
+        during(50, sees(alpha, ALPHA), radius(alpha, ALPHA, ClientView.UP));
+
+        AvailabilityView report = report(alpha, null);
+        assertEquals(75.0, report.total().percent());
+        assertEquals(List.of("radius 50000", "web 0"), downtimes(report));
+        assertEquals(
+                List.of(
+                        new OutagePeriod(
+                                "nms",
+                                at(100),
+                                at(150),
+                                50_000,
+                                "PARKED",
+                                null,
+                                null,
+                                List.of("radius"))),
+                report.outages());
+        assertEquals(report.outages(), report.serviceOutages());
+        assertEquals(
+                List.of(0L, 20_000L, 30_000L, 0L),
+                report.intervals().stream().map(one -> one.uptime().downMillis()).toList());
+    }
+
+    @Test
+    void aFailoverCountsOnceForTheInstanceAndForEachServiceThatStillExists() {
+        during(
+                50,
+                sees(beta, ALPHA),
+                () -> beta.service(NMS, "removed", Optional.of(ALPHA), ClientView.UP));
+        during(50, sees(beta, ALPHA), radius(beta, ALPHA, ClientView.UP));
+        during(1, seesNone(beta, "FAILED", 2), radius(beta, null, ClientView.IDLE));
+        during(50, sees(beta, BETA), radius(beta, BETA, ClientView.UP));
+
+        assertEquals(3000, report(beta, null).total().downMillis());
+        assertEquals(
+                List.of("radius 3000", "removed 0", "web 3000"), downtimes(report(beta, null)));
+    }
+
+    @Test
+    void aServiceThatWorksWhileAnotherPartHasFailedIsUp() {
+        during(60, sees(alpha, ALPHA), radius(alpha, ALPHA, ClientView.UP));
+        during(10, seesNone(alpha, "FAILED", 0), radius(alpha, ALPHA, ClientView.DOWN));
+        copy(alpha, beta);
+        assertEquals(List.of("radius 10000", "web 0"), downtimes(report(beta, null)));
+    }
+
+    @Test
+    void anActiveNodeWithoutServiceRecordsStillCorrectsAnIsolatedStandby() {
+        during(60, sees(alpha, ALPHA), sees(beta, ALPHA), radius(beta, ALPHA, ClientView.UP));
+        during(
+                60,
+                sees(alpha, ALPHA),
+                seesNone(beta, "NO_MAJORITY", 0),
+                radius(beta, null, ClientView.IDLE));
+        copy(alpha, beta);
+        assertEquals(List.of(), report(beta, null).outages());
+        assertEquals(List.of(), report(beta, null).serviceOutages());
+    }
+
+    @Test
+    void hostUsageIsBoundedAndSurvivesARestart(@TempDir Path data) throws IOException {
+        for (int i = 0; i < 10 * 48; i++) {
+            now = now.plus(Duration.ofMinutes(30));
+            alpha.hosts().recordDisk("/", 0.5);
+            alpha.hosts().recordDisk("/", 0.25);
+        }
+        alpha.hosts().dropExpired();
+        new HistoryFile(data.resolve("hosts"), alpha.hosts().store()).save();
+        AvailabilityHistory restarted = history(ALPHA);
+        new HistoryFile(data.resolve("hosts"), restarted.hosts().store()).load();
+
+        assertEquals(7 * 48 + 3, restarted.hosts().store().size());
+        assertEquals(
+                Collections.nCopies(7 * 48, 50.0),
+                restarted.hostUsage(Duration.ofDays(7)).series().get(0).values());
+        assertNull(restarted.hostUsage(Duration.ofHours(1)).series().get(0).values().get(1));
+    }
+
+    @Test
+    void neitherWaitingForDisksNorThePageCacheIsLoad(@TempDir Path proc) throws IOException {
+        LoadSampler sampler = new LoadSampler(proc);
+        Files.writeString(
+                proc.resolve("meminfo"),
+                "MemTotal:  1000 kB\nMemFree:  10 kB\nMemAvailable:  600 kB\n");
+        for (String ticks : List.of("100 0 100 100 100 0 0 0 0 0", "120 0 105 150 125 0 0 0 9 0")) {
+            Files.writeString(proc.resolve("stat"), "cpu  " + ticks);
+            sampler.sample(alpha.hosts());
+        }
+        assertEquals(
+                List.of("CPU[25.0]", "MEMORY[40.0]"),
+                alpha.hostUsage(Duration.ofHours(1)).series().stream()
+                        .map(one -> one.metric() + one.values())
+                        .toList());
     }
 }

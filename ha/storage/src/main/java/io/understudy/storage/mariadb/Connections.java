@@ -30,6 +30,7 @@ public final class Connections extends ConnectionPool {
 
     private static final System.Logger LOG = System.getLogger(Connections.class.getName());
     private static final int KEPT = 3;
+    private static final int TOO_MANY_CONNECTIONS = 1040;
 
     /** Limits and modes that a site has set for its applications must not apply. */
     private static final String SESSION =
@@ -40,7 +41,7 @@ public final class Connections extends ConnectionPool {
             Set.of(1044, 1045, 1129, 1130, 1142, 1227, 1251, 1524, 1698, 1820, 1862, 3118, 4151);
 
     /** The server or the account has reached a limit on connections. */
-    private static final Set<Integer> LIMIT_REACHED = Set.of(1040, 1203, 1226);
+    private static final Set<Integer> LIMIT_REACHED = Set.of(TOO_MANY_CONNECTIONS, 1203, 1226);
 
     private final Supplier<List<String>> hosts;
     private final int port;
@@ -169,6 +170,10 @@ public final class Connections extends ConnectionPool {
 
     static boolean isAccessDenied(SQLException e) {
         return hasCode(e, ACCESS_DENIED::contains);
+    }
+
+    static boolean isServerFull(SQLException e) {
+        return hasCode(e, code -> code == TOO_MANY_CONNECTIONS);
     }
 
     /** Returns whether the server works, and has turned this node away. */

@@ -1,8 +1,10 @@
 package io.understudy.storage.mariadb;
 
+import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
+import io.understudy.storage.replica.ConnectionCounter;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DegradedCondition;
@@ -10,6 +12,7 @@ import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,8 +28,7 @@ final class MariaDbObservation {
 
     /** SHOW MASTER STATUS would block behind commits that wait for the standby. */
     private static final String STATUS =
-            "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl_semi_sync%' OR variable_name LIKE 'Binlog_snapshot%'"
-                    + " OR variable_name = 'Threads_connected'";
+            "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl_semi_sync%' OR variable_name LIKE 'Binlog_snapshot%'";
 
     private static final String VARIABLES =
             "SELECT @@gtid_binlog_pos position, @@version version, @@max_connections max_connections,"
@@ -41,6 +43,7 @@ final class MariaDbObservation {
     private final LongSupplier nanos;
     private volatile Optional<String> version = Optional.empty();
     private final DegradedCondition degraded;
+    private final ConnectionCounter connections;
     private boolean synchronous;
     private GtidPosition logged = GtidPosition.parse("");
     private long answeredAt;
@@ -52,11 +55,16 @@ final class MariaDbObservation {
             DatabaseEvents events,
             LongSupplier nanos) {
         this.degraded = new DegradedCondition(events, nanos);
+        this.connections = new ConnectionCounter(Connections::isServerFull, nanos);
         this.place = replica.place();
         this.replica = replica;
         this.own = replica.own();
         this.standby = standby;
         this.nanos = nanos;
+    }
+
+    ConnectionCounter connections() {
+        return connections;
     }
 
     Optional<String> version() {
@@ -65,6 +73,7 @@ final class MariaDbObservation {
 
     /** The server has started, or changed its role or mode. */
     synchronized void renewed(ReplicationMode mode) {
+        connections.reset();
         synchronous = mode == ReplicationMode.SYNCHRONOUS;
         answeredAt = nanos.getAsLong();
         unacknowledged = -1;
@@ -104,8 +113,11 @@ final class MariaDbObservation {
             DatabaseFacts facts =
                     role == DatabaseRole.PRIMARY ? primary(variables) : standby(variables);
             answeredAt = nanos.getAsLong();
+            connections.update(
+                    () -> countConnections(Integer.parseInt(variables.get("max_connections"))));
             return facts;
         } catch (SQLException e) {
+            connections.failed(e);
             if (Connections.isRefusal(e)) {
                 answeredAt = nanos.getAsLong();
                 Phrase why =
@@ -146,7 +158,7 @@ final class MariaDbObservation {
                 // join again.
                 standby.attached(status, replica.logEnd(status))
                         .filter(sample -> waits || !synchronous);
-        Optional<Phrase> refusal = degraded.observe(refusal(variables, status));
+        Optional<Phrase> refusal = degraded.observe(refusal(variables));
         return new DatabaseFacts(
                 place.name(),
                 DatabaseRole.PRIMARY,
@@ -168,14 +180,28 @@ final class MariaDbObservation {
     }
 
     /** Returns why a primary turns applications away, although it serves this node. */
-    private Optional<Phrase> refusal(Map<String, String> variables, Map<String, String> status) {
-        if (!variables.get("writable").equals("1")) {
-            return Optional.of(Phrase.of("heard.mariadb-read-only", place));
+    private Optional<Phrase> refusal(Map<String, String> variables) {
+        return variables.get("writable").equals("1")
+                ? Optional.empty()
+                : Optional.of(Phrase.of("heard.mariadb-read-only", place));
+    }
+
+    private ConnectionUsage countConnections(int limit) throws SQLException {
+        int used =
+                Integer.parseInt(
+                        own.variables(ANSWER, "SHOW GLOBAL STATUS LIKE 'Threads_connected'")
+                                .get("Threads_connected"));
+        Map<String, Integer> clients = new HashMap<>();
+        if (used > limit / 2) {
+            // Unlike information_schema.processlist, this needs no temporary table on disk.
+            for (Map<String, String> row : own.rows(ANSWER, "SHOW PROCESSLIST")) {
+                String host = row.get("Host").replaceFirst(":\\d+$", "");
+                if (!host.isEmpty()) {
+                    clients.merge(row.get("User") + "@" + host, 1, Integer::sum);
+                }
+            }
         }
-        long limit = Long.parseLong(variables.get("max_connections"));
-        return Long.parseLong(status.get("Threads_connected")) >= limit
-                ? Optional.of(Phrase.of("heard.database-full", place, limit))
-                : Optional.empty();
+        return new ConnectionUsage(used, limit, limit, clients);
     }
 
     private DatabaseFacts standby(Map<String, String> variables) throws SQLException {

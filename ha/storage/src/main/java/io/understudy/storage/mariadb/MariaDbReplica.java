@@ -1,5 +1,6 @@
 package io.understudy.storage.mariadb;
 
+import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
@@ -156,6 +157,13 @@ public final class MariaDbReplica implements Replica {
         }
         Optional<Phrase> notice = housekeeping.check(meant);
         return facts.noting(facts.notice().or(() -> notice));
+    }
+
+    @Override
+    public Optional<ConnectionUsage> connections() throws SQLException {
+        return role != DatabaseRole.STOPPED && server.isRunning()
+                ? observation.connections().latest()
+                : Optional.empty();
     }
 
     @Override

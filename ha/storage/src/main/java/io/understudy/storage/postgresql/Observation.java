@@ -1,8 +1,10 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
+import io.understudy.storage.replica.ConnectionCounter;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DegradedCondition;
@@ -12,6 +14,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -37,12 +41,14 @@ final class Observation {
     private static final Duration ANSWER = Duration.ofMillis(700);
     private static final Duration ENTER = Duration.ofSeconds(1);
 
-    /** Returns the limit if only the reserved connections are left, not counting this one. */
-    private static final String LIMIT_IF_FULL =
+    /** A row for each client, this one included. */
+    private static final String CLIENTS =
             """
-            SELECT current_setting('max_connections') FROM pg_stat_activity WHERE backend_type = 'client backend'
-            HAVING count(*) > current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
-              - coalesce(current_setting('reserved_connections', true)::int, 0)
+            SELECT concat(usename, '@', coalesce(host(client_addr), 'local'), ' (' || nullif(application_name, '') || ')') AS client,
+              count(*) AS used, current_setting('max_connections')::int AS maximum,
+              current_setting('superuser_reserved_connections')::int
+                + coalesce(current_setting('reserved_connections', true)::int, 0) AS reserved
+            FROM pg_stat_activity WHERE backend_type = 'client backend' GROUP BY 1
             """;
 
     private final DatabasePlace place;
@@ -50,6 +56,7 @@ final class Observation {
     private final LongSupplier nanos;
     private final String question;
     private final DegradedCondition degraded;
+    private final ConnectionCounter connections;
 
     private volatile Optional<String> version = Optional.empty();
     private String acknowledged = "";
@@ -61,6 +68,7 @@ final class Observation {
 
     Observation(DatabasePlace place, Sessions own, DatabaseEvents events, LongSupplier nanos) {
         this.degraded = new DegradedCondition(events, nanos);
+        this.connections = new ConnectionCounter(Sessions::isServerFull, nanos);
         this.place = place;
         this.own = own;
         this.nanos = nanos;
@@ -70,11 +78,16 @@ final class Observation {
 
     /** The server was just started or changed its role: give it time to answer. */
     synchronized void renewed() {
+        connections.reset();
         answeredAt = nanos.getAsLong();
         enteredAt = answeredAt;
         triedAt = answeredAt;
         refusal = Optional.empty();
         acknowledged = "";
+    }
+
+    ConnectionCounter connections() {
+        return connections;
     }
 
     Optional<String> version() {
@@ -86,8 +99,10 @@ final class Observation {
         try {
             DatabaseFacts facts = own.run(ANSWER, this::read);
             answeredAt = nanos.getAsLong();
+            connections.update(() -> own.run(ANSWER, Observation::countConnections));
             return closedToNewcomers() ? shut() : facts.noting(degraded.observe(refusal));
         } catch (SQLException e) {
+            connections.failed(e);
             if (Sessions.isRefusal(e)) {
                 answeredAt = nanos.getAsLong();
                 enteredAt = answeredAt;
@@ -112,19 +127,36 @@ final class Observation {
         long now = nanos.getAsLong();
         if (now - triedAt > (refusal.isPresent() ? ENTER : TRY_DOOR).toNanos()) {
             triedAt = now;
-            try (Connection fresh = own.open(ENTER)) {
-                refusal =
-                        Queries.text(fresh, LIMIT_IF_FULL)
-                                .map(limit -> Phrase.of("heard.database-full", place, limit));
+            try {
+                own.open(ENTER).close();
+                refusal = Optional.empty();
                 enteredAt = nanos.getAsLong();
             } catch (SQLException e) {
                 if (Sessions.isRefusal(e)) {
-                    refusal = Optional.of(refused(e));
+                    // A full server has an alarm of its own.
+                    refusal = Sessions.isServerFull(e) ? Optional.empty() : Optional.of(refused(e));
                     enteredAt = nanos.getAsLong();
                 }
             }
         }
         return now - enteredAt > CLOSED_DOOR.toNanos();
+    }
+
+    private static ConnectionUsage countConnections(Connection connection) throws SQLException {
+        Map<String, Integer> clients = new HashMap<>();
+        int used = 0;
+        int maximum = 0;
+        int reserved = 0;
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(CLIENTS)) {
+            while (rows.next()) {
+                clients.put(rows.getString("client"), rows.getInt("used"));
+                used += rows.getInt("used");
+                maximum = rows.getInt("maximum");
+                reserved = rows.getInt("reserved");
+            }
+        }
+        return new ConnectionUsage(used, maximum - reserved, maximum, clients);
     }
 
     private Phrase refused(SQLException e) {

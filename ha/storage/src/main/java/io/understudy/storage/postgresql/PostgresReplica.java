@@ -1,5 +1,6 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
@@ -222,6 +223,13 @@ public final class PostgresReplica implements Replica {
     @Override
     public DatabaseEvents events() {
         return events;
+    }
+
+    @Override
+    public Optional<ConnectionUsage> connections() throws SQLException {
+        return role != DatabaseRole.STOPPED && server.running()
+                ? observation.connections().latest()
+                : Optional.empty();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.understudy.storage.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.understudy.core.capacity.ConnectionBudget;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.storage.data.CopyDirectory;
@@ -212,11 +213,27 @@ final class PostgresSettings {
     }
 
     private int own(String name) throws IOException {
+        if (name.equals("max_connections") && usesConnectionBudget()) {
+            return ConnectionBudget.BUNDLED_LIMIT;
+        }
         int set = operators.number(name).orElse(USUAL.get(name));
         if (!name.equals("max_wal_senders")) {
             return set;
         }
         return adoption.isPresent() ? set + AdoptedSettings.EXTRA_SENDERS : WAL_SENDERS;
+    }
+
+    /**
+     * An administrator's own limit applies as it is, and may be in a file that local.conf includes.
+     */
+    private boolean usesConnectionBudget() throws IOException {
+        for (String name :
+                List.of("max_connections", "include", "include_if_exists", "include_dir")) {
+            if (operators.value(name).isPresent()) {
+                return false;
+            }
+        }
+        return adoption.isEmpty();
     }
 
     private boolean replays() throws IOException {
@@ -259,7 +276,7 @@ final class PostgresSettings {
         replace(file(), String.join("\n", lines) + "\n", "rw-r--r--");
     }
 
-    private List<String> bundledLines() {
+    private List<String> bundledLines() throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(
                 "# Written by Understudy at every change of role; own settings go into local.conf.");
@@ -271,6 +288,9 @@ final class PostgresSettings {
         lines.add("tcp_keepalives_idle = 60");
         lines.add("tcp_keepalives_interval = 10");
         lines.add("tcp_keepalives_count = 6");
+        if (usesConnectionBudget()) {
+            lines.add("max_connections = " + ConnectionBudget.BUNDLED_LIMIT);
+        }
         lines.addAll(operators.includes());
         lines.add("listen_addresses = '" + place.listenAddresses() + "'");
         lines.add("unix_socket_directories = ''");

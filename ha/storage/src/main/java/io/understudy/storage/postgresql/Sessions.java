@@ -203,6 +203,10 @@ final class Sessions extends ConnectionPool {
         return String.valueOf(e.getSQLState()).matches("28...|42501|42704");
     }
 
+    static boolean isServerFull(SQLException e) {
+        return "53300".equals(e.getSQLState());
+    }
+
     /** Returns whether the server works, and has turned this node away. */
     static boolean isRefusal(SQLException e) {
         // Too many connections; the database "postgres" is missing or closed.

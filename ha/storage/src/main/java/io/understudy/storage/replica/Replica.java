@@ -1,5 +1,6 @@
 package io.understudy.storage.replica;
 
+import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
@@ -33,6 +34,14 @@ public interface Replica extends AutoCloseable {
 
     /** Returns what is observed now; takes at most about a second and never fails. */
     DatabaseFacts observe();
+
+    /**
+     * Returns the connections as {@link #observe} counted them last; does not block.
+     *
+     * @return empty if the server does not run, or has only just started
+     * @throws SQLException if it runs and they could not be counted
+     */
+    Optional<ConnectionUsage> connections() throws SQLException;
 
     /** Returns where the engine reports what it notices or does by itself. */
     DatabaseEvents events();

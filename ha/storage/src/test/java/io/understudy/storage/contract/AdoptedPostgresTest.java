@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.core.capacity.ConnectionUsage.Level;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.storage.adoption.ServerSurvey;
-import io.understudy.storage.replica.DatabaseEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,7 +158,7 @@ class AdoptedPostgresTest extends AdoptionContract {
     }
 
     @Test
-    void superusersThatTakeEveryConnectionCauseAnAlarmWithTheServersReason() throws Exception {
+    void superusersThatTakeEveryConnectionAreStillCounted() throws Exception {
         alpha.site().configure("max_connections = 15\n");
         pair.pair();
         alpha.site().admin("ALTER ROLE app SUPERUSER");
@@ -173,15 +173,7 @@ class AdoptedPostgresTest extends AdoptionContract {
                     });
             pair.skip(Duration.ofMinutes(1));
 
-            alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
-
-            assertTrue(
-                    alpha.engine
-                            .observe()
-                            .notice()
-                            .orElseThrow()
-                            .toString()
-                            .contains("too many clients"));
+            assertTrue(awaitConnections(Level.EXHAUSTED).largestClients().startsWith("app@"));
         } finally {
             for (Connection session : sessions) {
                 session.close();

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.capacity.ConnectionUsage;
+import io.understudy.core.capacity.ConnectionUsage.Level;
+import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -158,7 +162,7 @@ abstract class AdoptionContract extends EngineContract {
     }
 
     @Test
-    void aFullServerRaisesOneAlarmAndIsNoFailure() throws Exception {
+    void aFullServerIsCountedByClientAndIsNoFailure() throws Exception {
         alpha.site().configure("max_connections = 15\n");
         pair.pair();
         List<Connection> sessions = new ArrayList<>();
@@ -170,21 +174,38 @@ abstract class AdoptionContract extends EngineContract {
                             sessions.add(alpha.connect());
                         }
                     });
-            alpha.awaitEvents(DatabaseEvent.Code.DATABASE_DEGRADED, 1);
+            pair.skip(Duration.ofMinutes(1));
+            ConnectionUsage usage = awaitConnections(Level.EXHAUSTED);
+            assertEquals(15, usage.maxConnections());
             assertTrue(
-                    alpha.engine
-                            .observe()
-                            .notice()
-                            .orElseThrow()
-                            .toString()
-                            .contains("max_connections = 15"));
+                    usage.largestClients().matches("app@[^,]+: " + sessions.size() + ",.*"),
+                    usage::toString);
         } finally {
             for (Connection session : sessions) {
                 session.close();
             }
         }
-        alpha.awaitEvents(DatabaseEvent.Code.DATABASE_NORMAL, 1);
-        assertEquals(1, alpha.reported(DatabaseEvent.Code.DATABASE_DEGRADED).size());
+        awaitConnections(Level.NORMAL);
+        assertEquals(List.of(), alpha.reported(DatabaseEvent.Code.DATABASE_DEGRADED));
+    }
+
+    /** Observes the primary, which must stay one, until its connections are at a level. */
+    ConnectionUsage awaitConnections(Level level) throws Exception {
+        Wait.until(
+                level.name(),
+                Duration.ofSeconds(60),
+                () -> {
+                    assertEquals(DatabaseRole.PRIMARY, alpha.engine.observe().role());
+                    try {
+                        return alpha.engine
+                                .connections()
+                                .filter(usage -> usage.level(Level.NORMAL) == level)
+                                .isPresent();
+                    } catch (SQLException slow) {
+                        return false;
+                    }
+                });
+        return alpha.engine.connections().orElseThrow();
     }
 
     /** Another order runs with {@code -Dunderstudy.seed=N}. */

@@ -115,6 +115,31 @@ class SettingsTest {
         assertFalse(follow(alpha, beta, SECOND).seeded());
     }
 
+    @Test
+    void aStandbyWithTheEarlierLimitFollowsAPrimaryWithTheBudget() throws Exception {
+        local(alpha, "max_connections = 100");
+        alpha.engine.stop(FIRST, StopMode.ORDERLY, LIMIT);
+        alpha.engine.primary(FIRST, ReplicationMode.ASYNCHRONOUS, false, LIMIT);
+        assertEquals("100", alpha.ask("SHOW max_connections"));
+        follow(beta, alpha, FIRST);
+
+        alpha.engine.stop(FIRST, StopMode.ORDERLY, LIMIT);
+        beta.engine.primary(SECOND, ReplicationMode.ASYNCHRONOUS, false, LIMIT);
+        assertFalse(follow(alpha, beta, SECOND).seeded());
+        beta.execute("INSERT INTO t VALUES (1)");
+
+        Wait.until(
+                "the row",
+                LIMIT,
+                () -> {
+                    alpha.engine.observe();
+                    return "1".equals(tryToAsk(alpha, "SELECT count(*) FROM t"));
+                });
+        assertEquals("250", alpha.ask("SHOW max_connections"));
+        beta.engine.observe();
+        assertEquals(247, beta.engine.connections().orElseThrow().limit());
+    }
+
     private static int needs(DatabasePair.Side side, String name) throws Exception {
         return ControlFile.read(side.root().resolve("data")).needs().get(name);
     }
@@ -158,13 +183,13 @@ class SettingsTest {
         assertEquals("300", alpha.ask("SHOW max_connections"));
         alpha.engine.stop(FIRST, StopMode.ORDERLY, LIMIT);
         alpha.engine.primary(FIRST, ReplicationMode.ASYNCHRONOUS, false, LIMIT);
-        assertEquals("100", alpha.ask("SHOW max_connections"));
+        assertEquals("250", alpha.ask("SHOW max_connections"));
         alpha.execute("INSERT INTO t VALUES (1)");
         Wait.until("the row", LIMIT, () -> "1".equals(beta.ask("SELECT count(*) FROM t")));
         assertEquals("300", beta.ask("SHOW max_connections"));
         beta.engine.stop(FIRST, StopMode.ORDERLY, LIMIT);
         assertFalse(follow(beta, alpha, FIRST).seeded());
-        assertEquals("100", beta.ask("SHOW max_connections"));
+        assertEquals("250", beta.ask("SHOW max_connections"));
     }
 
     private static String tryToAsk(DatabasePair.Side side, String sql) throws Exception {
@@ -247,25 +272,25 @@ class SettingsTest {
         follow(beta, alpha, FIRST);
         local(beta, "work_mem = 7MB");
         for (DatabasePair.Side side : List.of(alpha, beta)) {
-            side.engine.configure(Map.of("max_connections", "150", "work_mem", "9MB"));
+            side.engine.configure(Map.of("max_connections", "350", "work_mem", "9MB"));
         }
         Wait.until("at the standby", LIMIT, () -> hasGrown(beta));
         assertEquals("9MB", beta.ask("SHOW work_mem"));
         Wait.until("at the primary", LIMIT, () -> obeys(alpha, "work_mem", "9MB"));
-        assertEquals("100", alpha.ask("SHOW max_connections"));
+        assertEquals("250", alpha.ask("SHOW max_connections"));
         Wait.until("told", LIMIT, () -> notice(alpha).contains("max_connections"));
 
         alpha.engine.stop(FIRST, StopMode.ORDERLY, LIMIT);
         beta.engine.primary(SECOND, ReplicationMode.ASYNCHRONOUS, false, LIMIT);
-        assertEquals("150", beta.ask("SHOW max_connections"));
+        assertEquals("350", beta.ask("SHOW max_connections"));
         assertFalse(follow(alpha, beta, SECOND).seeded());
-        assertEquals("150", alpha.ask("SHOW max_connections"));
+        assertEquals("350", alpha.ask("SHOW max_connections"));
         assertEquals("", notice(alpha) + notice(beta));
     }
 
     private static boolean hasGrown(DatabasePair.Side side) throws Exception {
         side.engine.observe();
-        return "150".equals(tryToAsk(side, "SHOW max_connections"));
+        return "350".equals(tryToAsk(side, "SHOW max_connections"));
     }
 
     @Test

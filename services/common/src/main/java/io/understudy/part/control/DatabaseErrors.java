@@ -18,6 +18,9 @@ public final class DatabaseErrors {
                 System.Logger.Level.WARNING,
                 "A database request failed: {0}",
                 String.valueOf(cause.getMessage()).lines().findFirst().orElse(""));
+        if (isOutOfConnections(cause)) {
+            return new ServiceException(ServiceException.Kind.DATABASE_BUSY, "part-database-full");
+        }
         // A pool that cannot connect reports no SQL state.
         String state = Objects.requireNonNullElse(cause.getSQLState(), "08001");
         String key =
@@ -30,5 +33,10 @@ public final class DatabaseErrors {
                                     : "part-database-refuses";
                 };
         return new ServiceException(ServiceException.Kind.PART_SILENT, key);
+    }
+
+    /** Returns whether the server, the database or the role has reached its connection limit. */
+    public static boolean isOutOfConnections(SQLException error) {
+        return "53300".equals(error.getSQLState());
     }
 }

@@ -27,6 +27,7 @@ public final class ServiceException extends Exception {
         IMPORT_BUSY(409),
         IMPORT_ABORTED(503),
         OUTCOME_UNKNOWN(503),
+        DATABASE_BUSY(503),
         PART_SILENT(503);
 
         private final int status;

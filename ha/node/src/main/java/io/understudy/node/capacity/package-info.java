@@ -1,0 +1,2 @@
+/** The health checks of database connections and disk growth. */
+package io.understudy.node.capacity;
