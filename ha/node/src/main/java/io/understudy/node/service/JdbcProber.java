@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,6 +31,8 @@ import java.util.concurrent.TimeoutException;
 public final class JdbcProber implements AutoCloseable {
 
     private static final int THREADS = 8;
+    private static final String POSTGRESQL_FULL = "53300";
+    private static final Set<Integer> MYSQL_FULL = Set.of(1040, 1203);
 
     private static final Map<String, String> DRIVERS =
             Map.of(
@@ -70,7 +73,14 @@ public final class JdbcProber implements AutoCloseable {
             statement.execute(probe.query());
             return ProbeResult.GOOD;
         } catch (SQLException e) {
-            return ProbeResult.bad(Phrase.of("heard.jdbc", probe.url(), reason(e)));
+            // A restart or failover would cut off the connected clients, who would then fill it
+            // again.
+            boolean full =
+                    POSTGRESQL_FULL.equals(e.getSQLState())
+                            || MYSQL_FULL.contains(e.getErrorCode());
+            return ProbeResult.of(
+                    full ? ProbeResult.Outcome.GOOD : ProbeResult.Outcome.BAD,
+                    Phrase.of("heard.jdbc", probe.url(), reason(e)));
         } catch (IOException e) {
             return ProbeResult.bad(
                     Phrase.of("heard.jdbc-password", probe.url(), Trouble.describe(e)));

@@ -68,13 +68,7 @@ class JdbcProberTest {
 
     @Test
     void aDatabaseThatRefusesIsBadAndThePasswordIsNotSaid() throws Exception {
-        byte[] words =
-                "SFATAL\0C28P01\0Mpassword authentication failed\0\0"
-                        .getBytes(StandardCharsets.US_ASCII);
-        byte[] error = new byte[words.length + 5];
-        error[0] = 'E';
-        error[4] = (byte) (words.length + 4);
-        System.arraycopy(words, 0, error, 5, words.length);
+        byte[] error = fatal("28P01", "password authentication failed");
         try (ServerSocket server = listen()) {
             serve(server, error);
             ProbeResult result =
@@ -140,5 +134,29 @@ class JdbcProberTest {
                         Optional.of(directory.resolve("no").toString()),
                         "SELECT 1");
         assertTrue(prober.ask(probe, LIMIT).problem().toString().contains("password file"));
+    }
+
+    @Test
+    void aDatabaseWithoutFreeConnectionsIsAWarningAndNoFailure() throws Exception {
+        try (ServerSocket server = listen()) {
+            serve(server, fatal("53300", "sorry, too many clients already"));
+            ProbeResult result =
+                    prober.ask(
+                            probe("jdbc:postgresql://127.94.1.1:" + server.getLocalPort() + "/x"),
+                            Duration.ofSeconds(20));
+            assertTrue(result.good());
+            assertTrue(result.problem().toString().contains("too many clients"), result::toString);
+        }
+    }
+
+    private static byte[] fatal(String state, String message) {
+        byte[] words =
+                ("SFATAL\0C" + state + "\0M" + message + "\0\0")
+                        .getBytes(StandardCharsets.US_ASCII);
+        byte[] error = new byte[words.length + 5];
+        error[0] = 'E';
+        error[4] = (byte) (words.length + 4);
+        System.arraycopy(words, 0, error, 5, words.length);
+        return error;
     }
 }
