@@ -7,7 +7,7 @@ import { ask } from "../page/node.js";
 import { message, number, t } from "../page/text.js";
 import { createChart } from "./chart.js";
 import { dateAndTime, formatTime, hint, state, table } from "./format.js";
-import { dayTable, downtimeChart, instanceTable, outageTable, reportPath, summary } from "./uptime.js";
+import { downtimeChart, downtimeTable, instanceTable, outageTable, reportPath, serviceTable, summary } from "./uptime.js";
 
 /** @typedef {import("./uptime.js").Report} Report */
 
@@ -67,7 +67,10 @@ function sections(report) {
     h("h2", {}, t(`availability.${name}`)), content, omitted > 0 && hint(t("availability.omitted", { number: number(omitted) })));
   return [
     report.instances.length > 0 && section("instances", instanceTable(report), 0),
+    report.services.length > 0 && section("services", serviceTable(report), 0),
     section("outages", outageTable(report), report.outageCount - report.outages.length),
+    report.serviceOutages.length > 0 && section("service-outages", outageTable({ ...report, outages: report.serviceOutages }),
+      report.services.reduce((sum, one) => sum + one.outages, 0) - report.serviceOutages.length),
     section("verifications", verificationTable(report), report.verificationCount - report.verifications.length),
   ];
 }
@@ -84,7 +87,7 @@ function draw() {
     hint(t("availability.period", { cluster: model.cluster, from: dateAndTime(report.from), to: dateAndTime(report.to), zone: report.zone })),
     summary(report),
   ] : !model.silent && hint(t("dashboard.loading"))));
-  morph(below, h("div", {}, report && dayTable(report)));
+  morph(below, h("div", {}, report && downtimeTable(report)));
   morph(lists, h("div", { class: "report" }, report && sections(report)));
   chart.draw(report && downtimeChart(report));
 }

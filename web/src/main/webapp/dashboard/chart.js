@@ -7,10 +7,12 @@ import { h } from "../page/dom.js";
  * @property {string} label
  * @property {(number | null)[]} values null where nothing was recorded
  * @property {string} colour the name of a CSS variable
+ * @property {number[]} [dash] the pattern of a line
  * @property {boolean} [background] whether the values are percentages that shade the column
  * @typedef {object} ChartData
  * @property {"bar" | "line"} type
  * @property {string} description
+ * @property {boolean} [titled] whether the description is shown above it
  * @property {string[]} labels
  * @property {Series[]} series
  * @property {(value: number) => string} format
@@ -28,7 +30,7 @@ const library = () => import(LIBRARY).then(() => Reflect.get(globalThis, "Chart"
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
 /** @param {ChartData} chart */
-function configuration({ type, labels, series, format, leastMaximum }) {
+function configuration({ type, description, titled, labels, series, format, leastMaximum }) {
   const text = colour("--soft");
   /** @param {{ datasetIndex: number, raw: number }} point */
   const label = ({ datasetIndex, raw }) => {
@@ -41,7 +43,7 @@ function configuration({ type, labels, series, format, leastMaximum }) {
       labels,
       datasets: series.map((one) => ({
         label: one.label, data: one.values, backgroundColor: colour(one.colour), borderColor: colour(one.colour),
-        ...(type === "line" && { borderWidth: 2, pointRadius: 1.5 }),
+        ...(type === "line" && { borderWidth: 2, pointRadius: labels.length > 60 ? 0.5 : 1.5, borderDash: one.dash ?? [] }),
         ...(type === "bar" && !one.background && { maxBarThickness: 24 }),
         ...(one.background && { yAxisID: "share", stack: "share", order: 1, grouped: false, barPercentage: 1, categoryPercentage: 1 }),
       })),
@@ -51,13 +53,14 @@ function configuration({ type, labels, series, format, leastMaximum }) {
       maintainAspectRatio: false,
       interaction: { mode: "index", intersect: false },
       plugins: {
+        title: { display: titled === true, text: description, align: "start", color: colour("--ink") },
         legend: { position: "bottom", onClick: null, labels: { color: text, boxWidth: 12 } },
         tooltip: { callbacks: { label } },
       },
       scales: {
-        x: { stacked: true, grid: { display: false }, ticks: { color: text, maxRotation: 0, maxTicksLimit: 6 } },
+        x: { stacked: true, grid: { display: false }, ticks: { color: text, maxRotation: 0, autoSkipPadding: 12, maxTicksLimit: 6 } },
         y: {
-          stacked: true, beginAtZero: true, suggestedMax: leastMaximum, grid: { color: colour("--line") },
+          stacked: type === "bar", beginAtZero: true, suggestedMax: leastMaximum, grid: { color: colour("--line") },
           ticks: { color: text, maxTicksLimit: 5, precision: 0, callback: format },
         },
         share: { axis: "y", stacked: true, display: false, min: 0, max: 100 },

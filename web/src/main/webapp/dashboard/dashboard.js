@@ -7,6 +7,7 @@ import { t } from "../page/text.js";
 import { createChart } from "./chart.js";
 import { hint, state } from "./format.js";
 import { instancesOf } from "./health.js";
+import { HOST_PERIODS } from "./hosts.js";
 import { PANELS } from "./panels.js";
 import { reportPath } from "./uptime.js";
 
@@ -39,10 +40,20 @@ function readCopies({ cluster }) {
   return Promise.all(instances.map((one) => get(`instances/${encodeURIComponent(one.name)}/copies`)));
 }
 
+let hostHours = HOST_PERIODS[0];
+
+/** @returns {Promise<import("./hosts.js").HostHistory>} */
+async function readHosts() {
+  const hours = hostHours;
+  const history = await get(`dashboard/hosts?hours=${hours}`);
+  return hours === hostHours ? { ...history, hours } : readHosts();
+}
+
 /** @type {Source[]} */
 const SOURCES = [
   { name: "cluster", seconds: 3, read: () => get("cluster") },
   { name: "availability", seconds: 10, read: () => get(reportPath({ limit: "3" })) },
+  { name: "hosts", seconds: 30, read: readHosts },
   { name: "lag", seconds: 30, read: () => get("dashboard/replication-lag") },
   { name: "logins", seconds: 20, needs: "aaa.read", part: "aaa", read: () => get("dashboard/logins") },
   { name: "backup", seconds: 30, read: () => get("cluster-backup") },
@@ -74,10 +85,14 @@ function isAbsent(failed) {
 
 /** @param {import("./panels.js").Panel} panel */
 function createPanel(panel) {
-  const above = h("div", {});
-  const below = h("div", {});
-  const chart = createChart();
-  const element = h("section", { id: `dashboard-${panel.name}`, class: "card dash-panel", hidden: true }, above, chart.element, below);
+  const [heading, above, below] = ["h2", "div", "div"].map((tag) => h(tag, {}));
+  const toggle = h("button", { type: "button", class: "quiet dash-toggle", "aria-expanded": "false" });
+  toggle.addEventListener("click", () => toggle.setAttribute("aria-expanded", String(toggle.getAttribute("aria-expanded") === "false")));
+  const chartArea = h("div", { class: "dash-charts" });
+  /** @type {ReturnType<typeof createChart>[]} */
+  const charts = [];
+  const element = h("section", { id: `dashboard-${panel.name}`, class: "card dash-panel", hidden: true },
+    heading, panel.folded && toggle, above, chartArea, below);
   /** @param {ReturnType<typeof newModel>} model */
   function draw({ data, errors }) {
     const content = panel.content(data) || null;
@@ -85,14 +100,19 @@ function createPanel(panel) {
     const loading = panel.name === "health" && !content && !error && isSignedIn();
     const title = t(`dashboard.panel-${panel.name}`);
     element.hidden = !content && !error && !loading;
-    morph(above, h("div", {}, !element.hidden && [
-      h("h2", {}, panel.page ? h("a", { href: panel.page }, title) : title),
+    toggle.setAttribute("aria-label", title);
+    morph(heading, h("h2", {}, !element.hidden && (panel.page ? h("a", { href: panel.page }, title) : title)));
+    morph(above, h("div", {},
       error && h("p", { "data-key": "error" }, state("warn", t(content ? "dashboard.stale" : "dashboard.failed", { why: error }))),
       loading && hint(t("dashboard.loading")),
-      content?.above,
-    ]));
+      content?.above));
     morph(below, h("div", {}, content?.below));
-    chart.draw(content?.chart);
+    while (charts.length < (content?.charts?.length ?? 0)) {
+      const chart = createChart();
+      charts.push(chart);
+      chartArea.append(chart.element);
+    }
+    charts.forEach((chart, i) => chart.draw(content?.charts?.[i]));
   }
   return { element, draw };
 }
@@ -164,6 +184,13 @@ export function mountDashboard(container) {
     }
   }
 
+  container.addEventListener("click", ({ target }) => {
+    if (target instanceof HTMLElement && target.dataset.hours) {
+      hostHours = target.dataset.hours;
+      model.dueAt.delete("hosts");
+      SOURCES.forEach(refreshSource);
+    }
+  });
   new MutationObserver(draw).observe(document.documentElement, { attributeFilter: ["lang"] });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
   poll();

@@ -19,7 +19,21 @@ export function table(columns, rows) {
  * @param {unknown[][]} rows
  */
 export function chartTable(columns, rows) {
-  return h("details", { "data-key": "values" }, h("summary", {}, t("dashboard.as-table")), table(columns, rows));
+  return foldedValues(table(columns, rows));
+}
+
+/** @param {unknown} values the table of a chart */
+export function foldedValues(values) {
+  return h("details", { "data-key": "values" }, h("summary", {}, t("dashboard.as-table")), values);
+}
+
+/**
+ * @param {string[]} headings as they are shown
+ * @param {unknown[][]} rows
+ */
+export function labelledTable(headings, rows) {
+  return h("table", {}, h("thead", {}, h("tr", {}, headings.map((text) => h("th", { scope: "col" }, text)))),
+    h("tbody", {}, rows.map((cells) => h("tr", {}, cells.map((value, i) => h("td", { "data-label": headings[i] }, h("div", {}, value)))))));
 }
 
 /**
@@ -48,6 +62,9 @@ export const shortDate = (date) => formatTime(date, { month: "short", day: "nume
 
 /** @param {string} iso */
 export const timeOfDay = (iso) => formatTime(iso, { hour: "2-digit", minute: "2-digit" });
+
+/** @param {string} iso */
+export const dayAndTime = (iso) => formatTime(iso, { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" });
 
 /** @param {string} iso */
 export const dateAndTime = (iso) => formatTime(iso, { dateStyle: "medium", timeStyle: "medium" });

@@ -2,7 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { bytes, duration, message, number, t, word } from "../page/text.js";
-import { hint, state, table } from "./format.js";
+import { hint, labelledTable, state, table } from "./format.js";
 
 /**
  * @typedef {{ name: string, node: string, condition: string, problem: string | null }} Service
@@ -18,7 +18,8 @@ import { hint, state, table } from "./format.js";
  * @property {Service[]} services
  * @property {Database[]} databases
  * @property {Directory[]} files
- * @typedef {{ members: { name: string, contact: string }[], groups: { instances: Instance[] }[] }} Cluster
+ * @typedef {import("../alarms/alarm.js").Alarm} Alarm
+ * @typedef {{ alarms?: Alarm[], members: { name: string, contact: string }[], groups: { instances: Instance[] }[] }} Cluster
  * @typedef {{ tone: string, text: string, problem?: string | null }} Health
  */
 
@@ -54,13 +55,25 @@ function worstRows(rows) {
 }
 
 /**
+ * Returns the tone of the most severe alarm that matches, if there is one.
+ * @param {Cluster | undefined} cluster
+ * @param {(alarm: Alarm) => boolean} matches
+ */
+export function alarmTone(cluster, matches) {
+  const severities = (cluster?.alarms ?? []).filter(matches).map((alarm) => alarm.severity);
+  return severities.includes("ALARM") ? "alarm" : severities.length > 0 ? "warn" : undefined;
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Instance} instance
  * @param {Service | Database} part
  * @returns {Health}
  */
-function healthOf(part) {
+function healthOf(cluster, instance, part) {
   const [kind, name] = "condition" in part ? ["condition", part.condition] : ["role", part.role];
-  const tone = TONES[name] ?? "quiet";
-  return { tone: tone === "good" && part.problem ? "warn" : tone, text: word(kind, name), problem: message(part) };
+  const raised = alarmTone(cluster, (alarm) => alarm.instance === instance.name && alarm.object === part.name && alarm.node === part.node);
+  return { tone: raised ?? TONES[name] ?? "quiet", text: word(kind, name), problem: message(part) };
 }
 
 /**
@@ -84,7 +97,7 @@ export function healthTable(cluster) {
         const part = parts.find((one) => one.name === name && one.node === node);
         // What an unreachable node reported last may no longer be true.
         return !isOnline(cluster, node) ? { tone: "warn", text: t("dashboard.unreachable") }
-          : part ? healthOf(part) : { tone: "quiet", text: t("availability.unknown") };
+          : part ? healthOf(cluster, instance, part) : { tone: "quiet", text: t("availability.unknown") };
       });
       return {
         tones: states.map((one) => one?.tone ?? "quiet"),
@@ -95,12 +108,7 @@ export function healthTable(cluster) {
     return hint(t("dashboard.no-services"));
   }
   const { shown, more } = worstRows(rows);
-  const headings = [t("dashboard.service"), ...nodes];
-  return [
-    h("table", {}, h("thead", {}, h("tr", {}, headings.map((text) => h("th", { scope: "col" }, text)))),
-      h("tbody", {}, shown.map((cells) => h("tr", {}, cells.map((value, i) => h("td", { "data-label": headings[i] }, h("div", {}, value))))))),
-    more,
-  ];
+  return [labelledTable([t("dashboard.service"), ...nodes], shown), more];
 }
 
 /**
@@ -113,13 +121,13 @@ function replicaLag(instance, replica) {
     return { tone: "busy", text: t("dashboard.rebuilding", { percent: number(replica.resyncPercent ?? 0) }) };
   }
   if (replica?.role !== "STANDBY") {
-    return { tone: "warn", text: t("dashboard.no-replica") };
+    return { tone: "quiet", text: t("dashboard.no-replica") };
   }
   const inSync = instance.inSync.includes(replica.node);
   // The primary and the replica each report a lag; the chart shows the higher one too.
   const reported = instance.databases.filter((one) => one.name === replica.name).flatMap((one) => one.lagBytes ?? []);
   const lag = reported.length === 0 ? t("availability.unknown") : bytes(Math.max(...reported));
-  return { tone: inSync ? "good" : "warn", text: t(inSync ? "dashboard.in-sync" : "dashboard.not-in-sync", { lag }) };
+  return { tone: inSync ? "good" : "quiet", text: t(inSync ? "dashboard.in-sync" : "dashboard.not-in-sync", { lag }) };
 }
 
 /**
@@ -132,9 +140,10 @@ export function replicaTable(cluster) {
     const databases = [...new Set(instance.databases.map((one) => one.name))].map((name) =>
       ({ name, ...replicaLag(instance, replicas.find((one) => one.name === name)) }));
     const directories = instance.files.filter((one) => one.role === "PRIMARY").map((one) => ({
-      name: one.path, tone: one.current ? "good" : "warn", text: one.lagSeconds === null ? t("availability.unknown") : duration(one.lagSeconds),
+      name: one.path, tone: one.current ? "good" : "quiet", text: one.lagSeconds === null ? t("availability.unknown") : duration(one.lagSeconds),
     }));
-    return [...databases, ...directories].map(({ name, tone, text }) => ({ tones: [tone], cells: [title(instance, name), state(tone, text)] }));
+    // In a long list, what is not in sync comes first.
+    return [...databases, ...directories].map(({ name, tone, text }) => ({ tones: [tone === "quiet" ? "busy" : tone], cells: [title(instance, name), state(tone, text)] }));
   });
   const { shown, more } = worstRows(rows);
   return rows.length > 0 && [table(["dashboard.data", "dashboard.lag-now"], shown), more];

@@ -5,8 +5,9 @@ import { h } from "../page/dom.js";
 import { eventBadge, eventText } from "../page/event.js";
 import { both, bytes, clock, duration, number, t } from "../page/text.js";
 import { chartTable, formatTime, hint, state, table, timeOfDay } from "./format.js";
-import { healthTable, replicaTable } from "./health.js";
-import { dayTable, downtimeChart, outageTable, summary } from "./uptime.js";
+import { alarmTone, healthTable, replicaTable } from "./health.js";
+import { hostGraphs } from "./hosts.js";
+import { downtimeChart, downtimeTable, outageTable, summary } from "./uptime.js";
 
 /**
  * @typedef {object} Logins
@@ -17,6 +18,7 @@ import { dayTable, downtimeChart, outageTable, summary } from "./uptime.js";
  * @property {import("./health.js").Cluster} [cluster]
  * @property {import("./uptime.js").Report} [availability]
  * @property {{ time: string, bytes: number | null }[]} [lag]
+ * @property {import("./hosts.js").HostHistory} [hosts]
  * @property {Logins} [logins]
  * @property {import("../backup/status.js").Status} [backup]
  * @property {Copies[]} [copies]
@@ -25,40 +27,47 @@ import { dayTable, downtimeChart, outageTable, summary } from "./uptime.js";
  * @property {{ name: string, product: string, account: string, ends: string, daysLeft: number }[]} [licences]
  * @property {{ activations: { node: string, product: string, ends: string | null }[] }} [pairLicences]
  * @property {{ number: number, time: string }[]} [events]
- * @typedef {{ above: unknown, chart?: import("./chart.js").ChartData | null, below?: unknown }} Content
+ * @typedef {{ above: unknown, charts?: (import("./chart.js").ChartData | null)[], below?: unknown }} Content
  * @typedef {object} Panel
  * @property {string} name
  * @property {(keyof Data)[]} sources
+ * @property {boolean} [folded] whether a phone shows only its title at first
  * @property {string} [page] where the details are
  * @property {(data: Data) => Content | false | undefined} content
  */
 
 /** The same as the node's, which selects the entitlements. */
 const NOTICE_DAYS = 60;
+/** For customers' entitlements, which raise no alarm. */
 const WARNING_DAYS = 30;
 const DAY_MILLIS = 86400000;
-/** @type {Record<string, string>} */
-const BACKUP_TONES = { OK: "good", GOOD: "good", OFF: "quiet" };
+
+/**
+ * @param {string | undefined} tone that of an alarm about it
+ * @param {string} text
+ */
+const marked = (tone, text) => tone ? state(tone, text) : text;
 
 /** @param {Data} data */
 function availability({ availability: report }) {
-  return report && { above: summary(report), chart: downtimeChart(report), below: [report.outages.length > 0 && outageTable(report), dayTable(report)] };
+  return report && { above: summary(report), charts: [downtimeChart(report)], below: [report.outages.length > 0 && outageTable(report), downtimeTable(report)] };
 }
 
 /**
  * @param {Data} data
  * @returns {Content | false | undefined}
  */
-function replication({ cluster, lag = [] }) {
+function replication({ cluster, lag: hour = [] }) {
   const replicas = cluster && replicaTable(cluster);
-  if (!replicas || lag.every((one) => one.bytes === null)) {
+  if (!replicas || hour.every((one) => one.bytes === null)) {
     return replicas && { above: replicas };
   }
+  const lag = hour.slice(hour.findIndex((one) => one.bytes !== null));
   const labels = lag.map((one) => timeOfDay(one.time));
   const label = t("dashboard.lag-chart");
   return {
     above: replicas,
-    chart: { type: "line", description: label, labels, series: [{ label, colour: "--busy", values: lag.map((one) => one.bytes) }], format: bytes, leastMaximum: 1000 },
+    charts: [{ type: "line", description: label, labels, series: [{ label, colour: "--busy", values: lag.map((one) => one.bytes) }], format: bytes, leastMaximum: 1000 }],
     below: chartTable(["dashboard.time", "dashboard.lag"], lag.map((one, i) => [labels[i], one.bytes === null ? t("availability.unknown") : bytes(one.bytes)])),
   };
 }
@@ -79,10 +88,10 @@ function logins({ logins: activity }) {
   const totals = t("dashboard.login-totals", { accepted: sum(accepted), rejected: sum(rejected) });
   return {
     above: hint(totals),
-    chart: {
+    charts: [{
       type: "bar", description: totals, labels, format: (value) => number(value), leastMaximum: 4,
       series: [{ label: t("dashboard.accepted"), colour: "--busy", values: accepted }, { label: t("dashboard.rejected"), colour: "--warn", values: rejected }],
-    },
+    }],
     below: [
       activity.rejections.length > 0 && table(["dashboard.reject-reason", "dashboard.rejected", "dashboard.users"],
         activity.rejections.map((one) => [inShort(one.reason), number(one.times), number(one.users)])),
@@ -92,14 +101,15 @@ function logins({ logins: activity }) {
 }
 
 /** @param {Data} data */
-function backups({ backup, copies = [] }) {
+function backups({ cluster, backup, copies = [] }) {
   const last = backup?.lastSuccess;
   const rows = [
     ...(backup ? [[t("dashboard.cluster-backup"), [
-      state(BACKUP_TONES[backup.state] ?? "warn", t(`dashboard.backup-${backup.state}`)), last && hint(both(last.ended ?? last.started)),
+      marked(alarmTone(cluster, ({ code }) => /^CLUSTER_(BACKUP|DRILL)_/.test(code)), t(`dashboard.backup-${backup.state}`)), last && hint(both(last.ended ?? last.started)),
     ]]] : []),
     ...copies.flatMap(({ instance, databases }) => databases.map((one) => [`${instance}/${one.name}`, [
-      state(BACKUP_TONES[one.level] ?? "warn", t(`dashboard.backup-${{ GOOD: "OK", LATE: "OLD" }[one.level] ?? one.level}`)),
+      marked(alarmTone(cluster, (alarm) => alarm.code.startsWith("COPY_") && alarm.instance === instance && alarm.object === one.name),
+        t(`dashboard.backup-${{ GOOD: "OK", LATE: "OLD" }[one.level] ?? one.level}`)),
       one.ageSeconds !== null && hint(t("dashboard.backup-age", { age: duration(one.ageSeconds) })),
     ]])),
   ];
@@ -107,27 +117,30 @@ function backups({ backup, copies = [] }) {
 }
 
 /** @param {Data} data */
-function expiry({ certificates, services, licences, pairLicences }) {
+function expiry({ cluster, certificates, services, licences, pairLicences }) {
   /** @param {string} date */
   const lastDay = (date) => formatTime(date, { dateStyle: "medium", timeZone: "UTC" });
   const rows = [
     ...(certificates ?? []).flatMap(({ node, until, daysLeft }) => until === null || daysLeft === null ? []
-      : [{ name: t("dashboard.certificate", { node }), date: formatTime(until, { dateStyle: "medium" }), daysLeft }]),
+      : [{ name: t("dashboard.certificate", { node }), date: formatTime(until, { dateStyle: "medium" }), daysLeft,
+        tone: alarmTone(cluster, (alarm) => alarm.code.startsWith("HTTPS_") && alarm.node === node) }]),
     ...(services ?? []).flatMap(({ name, enabled, certificateExpires: until }) => !enabled || !until ? [] : [{
       name: t("dashboard.service-certificate", { service: name }), date: formatTime(until, { dateStyle: "medium" }),
       daysLeft: Math.floor((Date.parse(until) - Date.now()) / DAY_MILLIS),
+      tone: alarmTone(cluster, (alarm) => alarm.code === "SERVICE_CERTIFICATE_EXPIRES" && alarm.object === name),
     }]),
-    ...(licences ?? []).map((one) => ({ name: t("dashboard.licence", { product: one.product, holder: `${one.account}, ${one.name}` }), date: lastDay(one.ends), daysLeft: one.daysLeft })),
+    ...(licences ?? []).map((one) => ({ name: t("dashboard.licence", { product: one.product, holder: `${one.account}, ${one.name}` }), date: lastDay(one.ends), daysLeft: one.daysLeft,
+      tone: one.daysLeft <= WARNING_DAYS ? "warn" : undefined })),
     ...(pairLicences?.activations ?? []).flatMap(({ node, product, ends }) => !ends ? []
-      : [{ name: t("dashboard.licence", { product, holder: node }), date: lastDay(ends), daysLeft: Math.ceil((Date.parse(ends) - Date.now()) / DAY_MILLIS) }])
+      : [{ name: t("dashboard.licence", { product, holder: node }), date: lastDay(ends), daysLeft: Math.ceil((Date.parse(ends) - Date.now()) / DAY_MILLIS),
+        tone: alarmTone(cluster, (alarm) => alarm.code === "NODE_LICENCE_EXPIRES" && alarm.object === `${node}/${product}`) }])
       .filter((one) => one.daysLeft <= NOTICE_DAYS),
   ].sort((a, b) => a.daysLeft - b.daysLeft);
   /** @param {number} days */
-  const left = (days) => days < 0 ? state("alarm", t("dashboard.expired"))
-    : state(days <= WARNING_DAYS ? "warn" : "good", t("dashboard.days-left", { number: number(days) }));
+  const left = (days) => days < 0 ? t("dashboard.expired") : t("dashboard.days-left", { number: number(days) });
   return (rows.length > 0 || licences !== undefined) && {
     above: [
-      rows.length > 0 && table(["dashboard.name", "dashboard.expires"], rows.map((one) => [one.name, [left(one.daysLeft), hint(one.date)]])),
+      rows.length > 0 && table(["dashboard.name", "dashboard.expires"], rows.map((one) => [one.name, [marked(one.tone, left(one.daysLeft)), hint(one.date)]])),
       licences?.length === 0 && hint(t("dashboard.no-licence-expires", { number: number(NOTICE_DAYS) })),
     ],
   };
@@ -143,11 +156,12 @@ function recentEvents({ events }) {
 
 /** @type {Panel[]} */
 export const PANELS = [
-  { name: "health", sources: ["cluster"], content: ({ cluster }) => cluster && { above: healthTable(cluster) } },
-  { name: "availability", sources: ["availability"], page: "availability.html", content: availability },
-  { name: "replication", sources: ["lag"], content: replication },
-  { name: "logins", sources: ["logins"], page: "aaa/logins.html", content: logins },
-  { name: "backups", sources: ["backup", "copies"], page: "cluster-backup.html", content: backups },
-  { name: "expiry", sources: ["certificates", "services", "licences", "pairLicences"], page: "certificates.html", content: expiry },
   { name: "events", sources: ["events"], page: "events.html", content: recentEvents },
+  { name: "health", folded: true, sources: ["cluster"], content: ({ cluster }) => cluster && { above: healthTable(cluster) } },
+  { name: "availability", folded: true, sources: ["availability"], page: "availability.html", content: availability },
+  { name: "hosts", folded: true, sources: ["hosts"], content: ({ hosts }) => hosts && hostGraphs(hosts) },
+  { name: "replication", folded: true, sources: ["lag"], content: replication },
+  { name: "logins", folded: true, sources: ["logins"], page: "aaa/logins.html", content: logins },
+  { name: "backups", folded: true, sources: ["backup", "copies"], page: "cluster-backup.html", content: backups },
+  { name: "expiry", folded: true, sources: ["certificates", "services", "licences", "pairLicences"], page: "certificates.html", content: expiry },
 ];

@@ -2,7 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { number, t, word } from "../page/text.js";
-import { chartTable, dateAndTime, hint, shortDate, span, state, table } from "./format.js";
+import { chartTable, dateAndTime, dayAndTime, hint, shortDate, span, state, table } from "./format.js";
 
 /**
  * @typedef {object} Uptime
@@ -18,6 +18,7 @@ import { chartTable, dateAndTime, hint, shortDate, span, state, table } from "./
  * @property {string} cause
  * @property {string | null} move
  * @property {string | null} reason
+ * @property {string[]} services
  * @typedef {object} Verification
  * @property {string} time
  * @property {string} node
@@ -37,6 +38,9 @@ import { chartTable, dateAndTime, hint, shortDate, span, state, table } from "./
  * @property {Verification[]} verifications
  * @property {number} verificationCount
  * @property {string[]} missingNodes
+ * @property {{ instance: string, service: string, uptime: Uptime, outages: number }[]} services
+ * @property {Outage[]} serviceOutages
+ * @property {{ from: string, uptime: Uptime }[]} intervals
  */
 
 /**
@@ -69,18 +73,31 @@ export function summary({ total, outageCount, instances, missingNodes }) {
 }
 
 /**
+ * Returns the parts of the recorded time: days, or shorter ones while there are few days.
  * @param {Report} report
- * @returns {import("./chart.js").ChartData}
  */
-export function downtimeChart({ days }) {
+function recordedParts({ days, intervals }) {
+  if (intervals.length > 0) {
+    return intervals.map(({ from, uptime }) => ({ label: dayAndTime(from), uptime }));
+  }
+  const recorded = days.map((day) => day.uptime.percent !== null);
+  return days.slice(recorded.indexOf(true), recorded.lastIndexOf(true) + 1).map(({ date, uptime }) => ({ label: shortDate(date), uptime }));
+}
+
+/**
+ * @param {Report} report
+ * @returns {import("./chart.js").ChartData | null}
+ */
+export function downtimeChart(report) {
+  const parts = recordedParts(report);
   /** @param {"upMillis" | "unknownMillis"} part */
-  const shares = (part) => days.map(({ uptime }) => Math.floor(100 * uptime[part] / (uptime.upMillis + uptime.downMillis + uptime.unknownMillis)));
-  return {
+  const shares = (part) => parts.map(({ uptime }) => Math.floor(100 * uptime[part] / (uptime.upMillis + uptime.downMillis + uptime.unknownMillis)));
+  return parts.length === 0 ? null : {
     type: "bar",
     description: t("availability.chart"),
-    labels: days.map((day) => shortDate(day.date)),
+    labels: parts.map((one) => one.label),
     series: [
-      { label: t("availability.down"), colour: "--alarm", values: days.map(({ uptime }) => uptime.percent === null ? null : uptime.downMillis / 1000) },
+      { label: t("availability.down"), colour: "--alarm", values: parts.map(({ uptime }) => uptime.percent === null ? null : uptime.downMillis / 1000) },
       { label: t("availability.up"), colour: "--good-ground", background: true, values: shares("upMillis") },
       { label: t("availability.unknown"), colour: "--line", background: true, values: shares("unknownMillis") },
     ],
@@ -95,8 +112,15 @@ const UPTIME_COLUMNS = ["availability.percent", "availability.up", "availability
 const uptimeCells = (uptime) => [percent(uptime), span(uptime.upMillis), span(uptime.downMillis), span(uptime.unknownMillis)];
 
 /** @param {Report} report */
-export function dayTable({ days }) {
-  return chartTable(["availability.date", ...UPTIME_COLUMNS], days.map((day) => [shortDate(day.date), ...uptimeCells(day.uptime)]));
+export function downtimeTable(report) {
+  const parts = recordedParts(report);
+  return parts.length > 0 && chartTable(["availability.date", ...UPTIME_COLUMNS], parts.map((one) => [one.label, ...uptimeCells(one.uptime)]));
+}
+
+/** @param {Report} report */
+export function serviceTable({ services }) {
+  return table(["availability.service", ...UPTIME_COLUMNS, "availability.outages"],
+    services.map((one) => [`${one.instance} / ${one.service}`, ...uptimeCells(one.uptime), number(one.outages)]));
 }
 
 /** @param {Report} report */
@@ -118,7 +142,7 @@ export function outageTable({ outages, total }) {
     return hint(t(total.percent === null ? "availability.no-records" : "availability.no-outages"));
   }
   return table(["availability.start", "dashboard.instance", "availability.duration", "availability.cause"], outages.map((one) => [
-    dateAndTime(one.from), one.instance,
+    dateAndTime(one.from), [one.instance, one.services.length > 0 && hint(one.services.join(", "))],
     [span(one.millis), one.to === null && h("div", {}, state("alarm", t("availability.ongoing")))], cause(one),
   ]));
 }

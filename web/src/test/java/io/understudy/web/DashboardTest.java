@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.service.ClientView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.json.Json;
 import io.understudy.text.LegacyMessages;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,17 @@ class DashboardTest {
             } else {
                 node.availability.unserved(NMS, "NO_MAJORITY", Duration.ZERO);
             }
+            node.availability.service(
+                    NMS,
+                    "radius",
+                    second < 90 ? Optional.of(ALPHA) : Optional.empty(),
+                    ClientView.UP);
+            node.availability.hosts().recordLoad(second / 200.0, 0.4);
+            node.availability.hosts().recordDisk("/var", 0.62);
+            node.availability
+                    .hosts()
+                    .recordConnections(
+                            NMS, "tickets", new ConnectionUsage(second, 247, 250, Map.of()));
         }
         ClusterView view = node.view();
         node.availability.sampleLag(view);
@@ -66,10 +80,14 @@ class DashboardTest {
             String period = "2026-01-01T00:00:00+09:00,2026-01-15T21:01:40+09:00";
             assertEquals(
                     List.of(
-                            "total,," + period + ",90.0,90.000,10.000,1285200.000,,,,,,,",
-                            "uptime,nms," + period + ",90.0,90.000,10.000,1285200.000,,,,,,,",
-                            "outage,nms,2026-01-15T21:01:30+09:00,,,,10.000,,NO_MAJORITY,,,,,,",
-                            "verification,nms,2026-01-15T21:01:40+09:00,,,,,,,,,alpha,tickets 7,FAILED,'=1+1"),
+                            "total,," + period + ",90.0,90.000,10.000,1285200.000,,,,,,,,",
+                            "uptime,nms," + period + ",90.0,90.000,10.000,1285200.000,,,,,,,,",
+                            "outage,nms,2026-01-15T21:01:30+09:00,,,,10.000,,NO_MAJORITY,,,,,,,radius",
+                            "service-uptime,nms,"
+                                    + period
+                                    + ",90.0,90.000,10.000,1285200.000,,,,,,,,radius",
+                            "service-outage,nms,2026-01-15T21:01:30+09:00,,,,10.000,,NO_MAJORITY,,,,,,,radius",
+                            "verification,nms,2026-01-15T21:01:40+09:00,,,,,,,,,alpha,tickets 7,FAILED,'=1+1,"),
                     csv.replace("\"", "").lines().skip(1).toList());
         }
     }
@@ -84,6 +102,9 @@ class DashboardTest {
             assertEquals(1, report.get("outageCount").asInt());
             JsonNode lag = json.readTree(server.get("/dashboard/replication-lag").body());
             assertEquals("null 0", lag.at("/58/bytes") + " " + lag.at("/59/bytes"));
+            JsonNode hosts = json.readTree(server.get("/dashboard/hosts").body());
+            assertEquals("[29.5,50.0]", hosts.at("/series/0/values").toString());
+            assertEquals(400, server.get("/dashboard/hosts?hours=169").statusCode());
             for (String query : List.of("month=2026-13", "month=", "zone=Mars", "limit=1001")) {
                 HttpResponse<String> answer = server.get("/availability?" + query);
                 assertEquals(400, answer.statusCode(), query);
@@ -114,10 +135,18 @@ class DashboardTest {
             user.sees("#dashboard-expiry", "Days left: 12");
             user.sees("#dashboard-backups", "Cluster backup");
             user.sees("#dashboard-events", "nms");
-            browser.until("window.Chart && Object.keys(Chart.instances).length === 2");
+            browser.until("window.Chart && Object.keys(Chart.instances).length === 6");
             assertEquals(
                     0, user.count("#dashboard-logins:not([hidden]), .dash-panel [data-key=error]"));
             browser.look("dashboard");
+            assertEquals(2, user.count("#dashboard-availability details tbody tr"), "minutes");
+            browser.size(400, 900);
+            browser.until("!document.querySelector('[data-hours]').checkVisibility()");
+            browser.click("#dashboard-hosts .dash-toggle");
+            browser.click("[data-hours='168']");
+            user.sees("#dashboard-hosts [aria-pressed=true]", "Last week");
+            assertEquals(1, user.count("#dashboard-hosts tbody tr"), "half hours");
+            browser.size(1440, 900);
 
             console.server().node.members = Pair.members("SILENT");
             browser.language("zh-CN");
@@ -126,6 +155,8 @@ class DashboardTest {
 
             user.visit("availability.html?month=2026-01");
             user.sees("#report-outages", "No quorum");
+            user.sees("#report-services", "nms / radius");
+            user.sees("#report-service-outages", "radius");
             user.sees("#report-verifications", ConsoleUser.MARKUP);
             browser.look("availability");
             assertTrue(user.download("#report-csv").contains("NO_MAJORITY"));

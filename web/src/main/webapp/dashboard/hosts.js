@@ -1,0 +1,72 @@
+// The dashboard's graphs of CPU, memory, disks and database connections.
+
+import { h } from "../page/dom.js";
+import { number, t } from "../page/text.js";
+import { dayAndTime, foldedValues, hint, labelledTable, timeOfDay } from "./format.js";
+
+/**
+ * @typedef {{ node: string, metric: string, object: string | null, values: (number | null)[] }} HostSeries
+ * @typedef {{ hours: string, times: string[], series: HostSeries[] }} HostHistory
+ */
+
+export const HOST_PERIODS = ["1", "24", "168"];
+const METRICS = ["CPU", "MEMORY", "DISK", "CONNECTIONS"];
+const NODE_COLOURS = ["--busy", "--ink", "--soft"];
+const DASHES = [[], [6, 3], [2, 2]];
+const MAX_LINES = 6;
+
+/** @param {HostSeries} series */
+const peak = ({ values }) => Math.max(...values.map((value) => value ?? 0));
+
+/**
+ * @param {HostSeries} line
+ * @param {HostSeries[]} all
+ */
+function lineLabel({ node, object }, all) {
+  const name = object ? `${node} ${object}` : node;
+  const limit = all.find((one) => one.metric === "CONNECTION_LIMIT" && one.node === node && one.object === object)
+    ?.values.filter((value) => value !== null).at(-1);
+  return limit ? t("dashboard.with-limit", { name, limit: number(limit) }) : name;
+}
+
+/**
+ * @param {string} metric
+ * @param {string[]} labels
+ * @param {HostSeries[]} all
+ * @returns {import("./chart.js").ChartData}
+ */
+function chartOf(metric, labels, all) {
+  const nodes = [...new Set(all.map((one) => one.node))].sort();
+  const highest = all.filter((one) => one.metric === metric).sort((a, b) => peak(b) - peak(a)).slice(0, MAX_LINES);
+  const lines = all.filter((one) => highest.includes(one));
+  const objects = [...new Set(lines.map((one) => one.object))];
+  const isCount = metric === "CONNECTIONS";
+  return {
+    type: "line", titled: true, description: t(`dashboard.metric-${metric}`), labels,
+    series: lines.map((one) => ({
+      label: lineLabel(one, all), values: one.values,
+      colour: NODE_COLOURS[nodes.indexOf(one.node) % NODE_COLOURS.length], dash: DASHES[objects.indexOf(one.object) % DASHES.length],
+    })),
+    format: (value) => isCount ? number(value) : `${number(value, 1)} %`,
+    leastMaximum: isCount ? 10 : 100,
+  };
+}
+
+/**
+ * @param {HostHistory} history
+ * @returns {import("./panels.js").Content}
+ */
+export function hostGraphs({ hours, times, series }) {
+  const labels = times.map(hours === HOST_PERIODS[0] ? timeOfDay : dayAndTime);
+  const charts = METRICS.map((metric) => chartOf(metric, labels, series)).filter((chart) => chart.series.length > 0);
+  const columns = charts.flatMap((chart) => chart.series.map((line) => ({
+    heading: `${chart.description}: ${line.label}`, cells: line.values.map((value) => value === null ? "–" : chart.format(value)),
+  })));
+  return {
+    above: h("p", { class: "dash-periods" }, HOST_PERIODS.map((period) =>
+      h("button", { type: "button", class: "quiet", "data-hours": period, "aria-pressed": String(period === hours) }, t(`dashboard.period-${period}`)))),
+    charts,
+    below: charts.length === 0 ? hint(t("availability.no-records")) : foldedValues(labelledTable(
+      [t("dashboard.time"), ...columns.map((one) => one.heading)], labels.map((time, i) => [time, ...columns.map((one) => one.cells[i])]))),
+  };
+}
