@@ -114,7 +114,9 @@ function createPanel(panel) {
     }
     charts.forEach((chart, i) => chart.draw(content?.charts?.[i]));
   }
-  return { element, draw };
+  /** @param {string} source */
+  const dependsOn = (source) => !panel.large || ["session", ...panel.sources].includes(source);
+  return { element, draw, dependsOn };
 }
 
 /**
@@ -151,7 +153,7 @@ export function mountDashboard(container) {
     const now = performance.now();
     const wait = into.errors.has(name) ? RETRY_SECONDS * 1000 : Math.max(seconds * 1000, (now - started) * PAUSE_PER_ANSWER_TIME);
     into.dueAt.set(name, now + wait);
-    draw();
+    panels.filter((panel) => panel.dependsOn(name)).forEach((panel) => panel.draw(model));
   }
 
   /** @param {Source} source */

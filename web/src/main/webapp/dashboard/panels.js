@@ -4,6 +4,7 @@ import { inShort } from "../aaa/reasons.js";
 import { h } from "../page/dom.js";
 import { eventBadge, eventText } from "../page/event.js";
 import { both, bytes, clock, duration, number, t } from "../page/text.js";
+import { ALARMS_PANEL } from "./alarms.js";
 import { chartTable, formatTime, hint, state, table, timeOfDay } from "./format.js";
 import { alarmTone, healthTable, replicaTable } from "./health.js";
 import { hostGraphs } from "./hosts.js";
@@ -32,6 +33,7 @@ import { downtimeChart, downtimeTable, outageTable, summary } from "./uptime.js"
  * @property {string} name
  * @property {(keyof Data)[]} sources
  * @property {boolean} [folded] whether a phone shows only its title at first
+ * @property {boolean} [large] whether it is redrawn only for its own sources
  * @property {string} [page] where the details are
  * @property {(data: Data) => Content | false | undefined} content
  */
@@ -156,10 +158,11 @@ function recentEvents({ events }) {
 
 /** @type {Panel[]} */
 export const PANELS = [
+  ALARMS_PANEL,
   { name: "events", sources: ["events"], page: "events.html", content: recentEvents },
   { name: "health", folded: true, sources: ["cluster"], content: ({ cluster }) => cluster && { above: healthTable(cluster) } },
   { name: "availability", folded: true, sources: ["availability"], page: "availability.html", content: availability },
-  { name: "hosts", folded: true, sources: ["hosts"], content: ({ hosts }) => hosts && hostGraphs(hosts) },
+  { name: "hosts", folded: true, large: true, sources: ["hosts"], content: ({ hosts }) => hosts && hostGraphs(hosts) },
   { name: "replication", folded: true, sources: ["lag"], content: replication },
   { name: "logins", folded: true, sources: ["logins"], page: "aaa/logins.html", content: logins },
   { name: "backups", folded: true, sources: ["backup", "copies"], page: "cluster-backup.html", content: backups },

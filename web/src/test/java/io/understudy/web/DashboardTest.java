@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
@@ -148,6 +150,24 @@ class DashboardTest {
             assertEquals(1, user.count("#dashboard-hosts tbody tr"), "half hours");
             browser.size(1440, 900);
 
+            assertEquals(0, user.count("#dashboard-health .alarm, #dashboard-expiry .warn"));
+            console.server().node.faults =
+                    List.of(
+                            Fault.of(
+                                            "DATABASE_CONNECTIONS_EXHAUSTED",
+                                            Severity.ALARM,
+                                            "tickets",
+                                            "alpha",
+                                            247,
+                                            247,
+                                            250,
+                                            "shop: 240",
+                                            "")
+                                    .inInstance("nms")
+                                    .onNode("alpha")
+                                    .about("tickets"));
+            user.sees(".dash-panel:first-child", "has run out of connections");
+            user.sees("#dashboard-health .alarm", "Primary");
             console.server().node.members = Pair.members("SILENT");
             browser.language("zh-CN");
             user.sees("#dashboard-health", "节点不可达");
