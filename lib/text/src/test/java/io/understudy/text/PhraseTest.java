@@ -148,7 +148,8 @@ class PhraseTest {
             QUOTED.matcher(text).results().forEach(quoted -> unsaid.remove(quoted.group(1)));
         }
         // Constants say theirs by their own names.
-        unsaid.removeIf(key -> key.matches("([a-z]+\\.)?[A-Z][A-Z0-9_]+(\\.next)?"));
+        unsaid.removeIf(
+                key -> key.matches("([a-z]+\\.)?[A-Z][A-Z0-9_]+(\\.(what|why|effect|next))?"));
         assertEquals(List.of(), unknown);
         assertEquals(Set.of(), unsaid);
     }

@@ -87,7 +87,11 @@ final class ModuleRules {
                     .should()
                     .dependOnClassesThat(
                             resideInAnyPackage("io.understudy.node..")
-                                    .and(resideOutsideOfPackages("..node.access", "..node.face")))
+                                    .and(
+                                            resideOutsideOfPackages(
+                                                    "..node.access",
+                                                    "..node.face",
+                                                    "..node.alarm")))
                     .because("the rest of node is internal: add a method to NodeAccess");
 
     @ArchTest

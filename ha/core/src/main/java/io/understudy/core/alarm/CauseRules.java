@@ -26,11 +26,11 @@ final class CauseRules {
             List.of(
                     new Rule("held-down", "held service-down", false),
                     new Rule("service-down", "service-failed", true),
+                    new Rule("home-down standby-down", "not-redundant standby-unable", false),
                     new Rule(
-                            "home-down standby-down",
-                            "not-redundant standby-unable COPY_FAILED COPY_LATE",
+                            "failed-mode service-unsteady VOLUME_FAILED ADDRESSES_IMPOSSIBLE",
+                            "standby-unable",
                             false),
-                    new Rule("failed-mode service-unsteady", "standby-unable", false),
                     new Rule(
                             "standby-unable not-rejoined degraded failed-mode writes-blocked",
                             "not-in-sync",
@@ -39,6 +39,13 @@ final class CauseRules {
                             "DATABASE_CONNECTIONS_EXHAUSTED DATABASE_DEGRADED writes-blocked degraded",
                             "SERVICE_DATABASE_FAILING",
                             false),
+                    new Rule("STANDBY_DIFFERS", "not-in-sync", false),
+                    new Rule("DATABASE_CONNECTIONS_EXHAUSTED", "DATABASE_DEGRADED", true),
+                    new Rule("MAIN_LINK_LOST", "ADDRESS_UNHEARD", false),
+                    new Rule(
+                            "ADDRESS_ELSEWHERE ADDRESS_ELSEWHERE_MEMBER",
+                            "ADDRESS_DUPLICATE ADDRESS_DUPLICATE_MEMBER",
+                            true),
                     new Rule("CLUSTER_BACKUP_FAILED", "CLUSTER_BACKUP_LATE", false),
                     new Rule("VOLUME_FAILED", "CHECK_FAILED AUDIT_FAILED", false),
                     new Rule("VOLUME_FAILED VOLUME_CRITICAL", "DISK_FILLING", true),

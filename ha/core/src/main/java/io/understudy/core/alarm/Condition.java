@@ -31,7 +31,7 @@ record Condition(AlarmKey key, Severity severity, Headline texts, Sentence effec
                 Gravity.ALARM.name().equals(situation.gravity())
                         ? Severity.ALARM
                         : Severity.WARNING;
-        String effect = "alarms.effect." + effect(situation.situation(), severity);
+        String effect = effect(situation.situation(), severity);
         return new Condition(
                 new AlarmKey(situation.situation(), situation.instance(), null, service),
                 severity,
@@ -41,16 +41,19 @@ record Condition(AlarmKey key, Severity severity, Headline texts, Sentence effec
 
     private static String effect(String situation, Severity severity) {
         return switch (situation) {
-            case "two-serve", "split-settled" -> "split";
+            case "two-serve", "split-settled" -> "alarms.effect.split";
             case "report-stale", "check-failing", Headline.CUT_OFF, Headline.WAITS_FOR_PEER ->
-                    "unknown";
-            case "service-down", "service-stopped", "service-starting" -> "service-down";
-            case "service-failed", "service-impaired", "service-not-ready" -> "service-impaired";
-            case "service-unsteady" -> "intermittent";
-            case "writes-blocked" -> "writes";
-            case "held" -> "maintenance";
-            case "change-waiting", "version-skew", "java-updated" -> "none";
-            default -> severity == Severity.ALARM ? "down" : "redundancy";
+                    "alarms.effect.unknown";
+            case "service-down", "service-stopped", "service-starting" ->
+                    "alarms.effect.service-down";
+            case "service-failed", "service-impaired", "service-not-ready" ->
+                    "alarms.effect.service-impaired";
+            case "service-unsteady" -> "alarms.effect.intermittent";
+            case "writes-blocked" -> "alarms.effect.writes";
+            case "held" -> "alarms.effect.maintenance";
+            case "change-waiting", "version-skew", "java-updated" -> "alarms.effect.none";
+            default ->
+                    severity == Severity.ALARM ? "alarms.effect.down" : "alarms.effect.redundancy";
         };
     }
 
