@@ -48,7 +48,6 @@ final class CauseRules {
                             true),
                     new Rule("CLUSTER_BACKUP_FAILED", "CLUSTER_BACKUP_LATE", false),
                     new Rule("VOLUME_FAILED", "CHECK_FAILED AUDIT_FAILED", false),
-                    new Rule("VOLUME_FAILED VOLUME_CRITICAL", "DISK_FILLING", true),
                     new Rule("COPY_FAILED COPY_DRILL_FAILED", "COPY_LATE", true));
 
     private CauseRules() {}
