@@ -91,8 +91,12 @@ public final class Main {
     /** Runs the command and ends the process with its exit code. */
     public static void main(String[] arguments) {
         JavaRuntime.launchWithoutHelper();
+        // Otherwise picocli searches every jar for Groovy, and loads types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         System.setProperty(
                 "java.util.logging.SimpleFormatter.format", "%1$tF %1$tT %4$s %5$s%6$s%n");
+        Preloader.startFor(arguments);
         System.exit(run(arguments, console(arguments)));
     }
 

@@ -59,6 +59,9 @@ public final class ClassLists {
         return text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
                 .filter(line -> !line.contains(" source: "))
+                // Resolving these links picocli's Java 5 classes, which excludes them from the
+                // archive.
+                .filter(line -> !(line.startsWith("@") && line.contains("picocli/")))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.Endpoints;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RestPath;
+import io.understudy.cli.remote.StartCommand;
 import io.understudy.core.view.CopyRunView;
 import java.io.IOException;
 import java.net.URI;
@@ -54,7 +55,8 @@ final class ColdStory {
         ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
         await(() -> served(other));
         console.say("demo.cold.killed", active, other, seconds(began), tickets());
-        console.say("demo.cold.next", DemoLayout.INSTANCE);
+        console.say(
+                "demo.cold.next", DemoLayout.INSTANCE, StartCommand.program(console.environment()));
         console.out().flush();
     }
 

@@ -9,6 +9,7 @@ import io.understudy.cli.node.StartupProgress;
 import io.understudy.cli.remote.Endpoints;
 import io.understudy.cli.remote.KnownNodes;
 import io.understudy.cli.remote.NodeClient;
+import io.understudy.cli.remote.StartCommand;
 import io.understudy.cli.text.CommandTexts;
 import io.understudy.core.view.ClusterView;
 import io.understudy.text.ShellWord;
@@ -69,6 +70,13 @@ final class Demo {
         return KnownNodes.read(console).preferred().equals(List.of(entries()))
                 ? Optional.empty()
                 : Optional.of("export UNDERSTUDY_ENDPOINTS=" + ShellWord.quoted(file));
+    }
+
+    /** Lets commands print how to start the demo again. Call it once the nodes run. */
+    void rememberStartCommand() {
+        for (Endpoints.Entry node : entries()) {
+            StartCommand.remember(node, console.environment());
+        }
     }
 
     NodeClient client() {

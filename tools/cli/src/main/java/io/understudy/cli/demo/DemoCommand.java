@@ -6,6 +6,7 @@ import io.understudy.cli.Failure;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.node.NodeSetup;
 import io.understudy.cli.node.Ports;
+import io.understudy.cli.remote.StartCommand;
 import io.understudy.cli.show.Page;
 import io.understudy.cli.show.StatusScreen;
 import io.understudy.core.view.ClusterView;
@@ -194,7 +195,12 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private void ready(Demo demo, ClusterView view, long nanos) {
-        Hints hints = new Hints(demo, console.messages(), command.isEmpty());
+        Hints hints =
+                new Hints(
+                        demo,
+                        console.messages(),
+                        StartCommand.program(console.environment()),
+                        command.isEmpty());
         String seconds =
                 String.format(Locale.ROOT, "%.1f", nanos / (double) TimeUnit.SECONDS.toNanos(1));
         ClusterView.Instance instance = view.groups().get(0).instances().get(0);
@@ -202,7 +208,13 @@ public final class DemoCommand implements Callable<Integer> {
         String words =
                 home
                         ? console.messages().text("demo.ready", seconds)
-                        : console.messages().text("demo.ready-away", seconds, instance.active());
+                        : console.messages()
+                                .text(
+                                        "demo.ready-away",
+                                        seconds,
+                                        instance.active(),
+                                        hints.program());
+        demo.rememberStartCommand();
         console.out().println("READY " + words);
         hints.look().forEach(console.out()::println);
         hints.attempts(view).forEach(console.out()::println);
@@ -214,7 +226,12 @@ public final class DemoCommand implements Callable<Integer> {
             ended.await();
             return;
         }
-        Hints hints = new Hints(demo, console.messages(), command.isEmpty());
+        Hints hints =
+                new Hints(
+                        demo,
+                        console.messages(),
+                        StartCommand.program(console.environment()),
+                        command.isEmpty());
         Page page = new Page(console);
         page.clear();
         while (!ended.await(1, TimeUnit.SECONDS)) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What to look at and what to try, with the process numbers of the moment. */
-record Hints(Demo demo, CommandTexts messages, boolean ownService) {
+record Hints(Demo demo, CommandTexts messages, String program, boolean ownService) {
 
     /** Returns where to look. */
     List<String> look() {
@@ -20,11 +20,12 @@ record Hints(Demo demo, CommandTexts messages, boolean ownService) {
             lines.add("  " + node + "  " + layout.url(node) + "/  " + layout.token(node));
         }
         String home = DemoLayout.NODES.get(0);
-        lines.add("  HTTPS  " + layout.httpsUrl(home) + "/  understudy authority");
+        lines.add("  HTTPS  " + layout.httpsUrl(home) + "/  " + program + " authority");
         demo.selection()
                 .ifPresent(
                         line -> lines.addAll(List.of(messages.text("demo.select"), "  " + line)));
-        lines.add("  understudy status --watch      understudy events --follow");
+        lines.add("  " + program + " status --watch");
+        lines.add("  " + program + " events --follow");
         return lines;
     }
 
@@ -42,8 +43,8 @@ record Hints(Demo demo, CommandTexts messages, boolean ownService) {
         lines.add(row("demo.try.kill", "kill -9 " + server + database(active)));
         lines.add(
                 row("demo.try.hang", "kill -STOP " + server + "; sleep 30; kill -CONT " + server));
-        lines.add(row("demo.try.switch", "understudy switchover " + DemoLayout.INSTANCE));
-        lines.add(row("demo.try.home", "understudy failback " + DemoLayout.INSTANCE));
+        lines.add(row("demo.try.switch", program + " switchover " + DemoLayout.INSTANCE));
+        lines.add(row("demo.try.home", program + " failback " + DemoLayout.INSTANCE));
         lines.add(row("demo.try.end", "Ctrl-C"));
         return lines;
     }

@@ -34,10 +34,15 @@ final class Archives {
 
     /** Returns the archive of {@code understudy} itself, as the whole distribution knows it. */
     static ClassArchive command(Distribution distribution) {
+        List<String> program = new ArrayList<>(List.of("-cp", distribution.commandClassPath()));
+        if (Runtime.version().feature() >= 24) {
+            // The archived module graph is used only with the options of bin/understudy.
+            program.add("--enable-native-access=ALL-UNNAMED");
+        }
         return new ClassArchive(
                 distribution.home().resolve(DIRECTORY),
                 "command",
-                List.of("-cp", distribution.commandClassPath()),
+                program,
                 distribution.jars("cli"));
     }
 

@@ -5,6 +5,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.archive.ClassArchive;
 import io.understudy.cli.remote.Endpoints;
+import io.understudy.cli.remote.StartCommand;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.votes.RenewalSender;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -108,6 +109,7 @@ final class Launcher {
             if (!manner.ofDemo()) {
                 Endpoints.Entry entry = new Endpoints.Entry(setup.url(), data.tokenFile());
                 open.add(Endpoints.of(console.environment()).announce(entry));
+                StartCommand.remember(entry, console.environment());
             }
             NodeRole role = new NodeRole(setup, server, data, guard, manner.handOver(), console);
             List<ClassArchive> own = payara == null ? List.of(archives.server()) : List.of();

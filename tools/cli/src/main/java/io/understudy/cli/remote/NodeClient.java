@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,7 +54,7 @@ public final class NodeClient {
     private final List<Endpoints.Entry> nodes;
     private final Console console;
     private final Duration answerLimit;
-    private final HttpClient http;
+    private HttpClient http;
     private Endpoints.Entry answered;
 
     /**
@@ -68,14 +69,25 @@ public final class NodeClient {
         this.nodes = List.copyOf(nodes);
         this.console = console;
         this.answerLimit = answerLimit;
+    }
+
+    private synchronized HttpClient http() {
+        if (http != null) {
+            return http;
+        }
         HttpClient.Builder client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(CONNECT_LIMIT);
-        if (nodes.stream().anyMatch(node -> node.url().startsWith("https:"))) {
+        if (usesTls()) {
             client.sslContext(trust());
         }
-        this.http = client.build();
+        http = client.build();
+        return http;
+    }
+
+    private boolean usesTls() {
+        return nodes.stream().anyMatch(node -> node.url().startsWith("https:"));
     }
 
     private SSLContext trust() {
@@ -127,7 +139,19 @@ public final class NodeClient {
      * @throws Failure if no node answers, or the one that does refuses
      */
     public JsonNode get(String path) {
-        return call("GET", path, HttpRequest.BodyPublishers.noBody(), "application/json");
+        if (usesTls()) {
+            return call("GET", path, HttpRequest.BodyPublishers.noBody(), "application/json");
+        }
+        return atOneOf(
+                true,
+                node ->
+                        read(
+                                node,
+                                HttpAnswer.get(
+                                        URI.create(node.url() + path),
+                                        headers(node),
+                                        CONNECT_LIMIT,
+                                        answerLimit)));
     }
 
     /**
@@ -140,9 +164,9 @@ public final class NodeClient {
         return atOneOf(
                 true,
                 node -> {
-                    HttpRequest request = request(node, path).header("Accept", type).build();
+                    HttpRequest request = request(node, path).setHeader("Accept", type).build();
                     HttpResponse<String> answer =
-                            http.send(request, HttpResponse.BodyHandlers.ofString());
+                            http().send(request, HttpResponse.BodyHandlers.ofString());
                     if (answer.statusCode() == 200 && !answer.body().isEmpty()) {
                         return answer.body();
                     }
@@ -171,12 +195,11 @@ public final class NodeClient {
                 node ->
                         read(
                                 node,
-                                http.send(
-                                        request(node, path)
-                                                .header("Accept", type)
-                                                .header("X-Operator", operator())
-                                                .build(),
-                                        handler)));
+                                http().send(
+                                                request(node, path)
+                                                        .setHeader("Accept", type)
+                                                        .build(),
+                                                handler)));
     }
 
     /** Posts {@code body}, written as JSON. */
@@ -249,16 +272,16 @@ public final class NodeClient {
                 node -> {
                     EventLines stream = new EventLines();
                     HttpResponse<String> answer =
-                            http.send(
-                                    request(node, path)
-                                            .header("Accept", "text/event-stream")
-                                            .GET()
-                                            .build(),
-                                    head ->
-                                            head.statusCode() == 200
-                                                    ? lines(stream)
-                                                    : HttpResponse.BodySubscribers.ofString(
-                                                            StandardCharsets.UTF_8));
+                            http().send(
+                                            request(node, path)
+                                                    .setHeader("Accept", "text/event-stream")
+                                                    .GET()
+                                                    .build(),
+                                            head ->
+                                                    head.statusCode() == 200
+                                                            ? lines(stream)
+                                                            : HttpResponse.BodySubscribers.ofString(
+                                                                    StandardCharsets.UTF_8));
                     if (answer.statusCode() != 200) {
                         read(node, answer);
                     }
@@ -318,23 +341,34 @@ public final class NodeClient {
                 node -> {
                     HttpRequest.Builder request =
                             request(node, path)
-                                    .header("Accept", "application/json, application/problem+json")
                                     .header("Content-Type", contentType)
-                                    .header("X-Operator", operator())
                                     .method(method, body);
                     if (headers.length > 0) {
                         request.headers(headers);
                     }
                     return read(
-                            node, http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
+                            node,
+                            http().send(request.build(), HttpResponse.BodyHandlers.ofString()));
                 });
     }
 
     private HttpRequest.Builder request(Endpoints.Entry node, String path) {
-        return HttpRequest.newBuilder(URI.create(node.url() + path))
-                .timeout(answerLimit)
-                .header("Authorization", "Bearer " + token(node.tokenFile()))
-                .header("Accept-Language", console.messages().language());
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(node.url() + path)).timeout(answerLimit);
+        headers(node).forEach(request::header);
+        return request;
+    }
+
+    private Map<String, String> headers(Endpoints.Entry node) {
+        return Map.of(
+                "Authorization",
+                "Bearer " + token(node.tokenFile()),
+                "Accept",
+                "application/json, application/problem+json",
+                "Accept-Language",
+                console.messages().language(),
+                "X-Operator",
+                operator());
     }
 
     /** What is asked of one node. */
@@ -374,10 +408,13 @@ public final class NodeClient {
                 throw console.failure(ExitCode.UNREACHABLE, "client.no-answer", node.url(), e);
             }
         }
-        throw unanswered != null
-                ? unanswered
-                : console.failure(
-                        ExitCode.UNREACHABLE, "client.unreachable", String.join(", ", tried));
+        throw unanswered != null ? unanswered : unreachable(String.join(", ", tried));
+    }
+
+    private Failure unreachable(String urls) {
+        return StartCommand.of(nodes.get(0), KnownNodes.read(console))
+                .map(command -> console.failure(ExitCode.UNREACHABLE, "client.down", urls, command))
+                .orElseGet(() -> console.failure(ExitCode.UNREACHABLE, "client.unreachable", urls));
     }
 
     /** Who asks, for the event log: noted there, not trusted. */
@@ -412,19 +449,23 @@ public final class NodeClient {
     }
 
     private JsonNode read(Endpoints.Entry node, HttpResponse<String> answer) throws NotUp {
+        return read(node, HttpAnswer.of(answer));
+    }
+
+    private JsonNode read(Endpoints.Entry node, HttpAnswer answer) throws NotUp {
         JsonNode body = null;
         try {
             body = JSON.readTree(answer.body());
         } catch (JsonProcessingException e) {
-            if (answer.statusCode() < 400) {
+            if (answer.status() < 400) {
                 throw console.failure(ExitCode.FAILED, "client.strange", node.url());
             }
         }
-        if (answer.statusCode() < 400 && body != null && !body.isMissingNode()) {
+        if (answer.status() < 400 && body != null && !body.isMissingNode()) {
             return body;
         }
-        boolean asked = answer.request().method().equals("GET");
-        throw refusal(node, answer.statusCode(), body, asked);
+        boolean asked = answer.method().equals("GET");
+        throw refusal(node, answer.status(), body, asked);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,5 +79,36 @@ class KnownNodesTest {
         environment.remove("UNDERSTUDY_URL");
         environment.put("UNDERSTUDY_ENDPOINTS", endpoints.ofDemo().file().toString());
         assertEquals(List.of(demo.url()), tried());
+    }
+
+    @Test
+    void theStartCommandIsThatOfTheNodeWhichWasTried() throws IOException {
+        installNode();
+        Files.writeString(
+                Files.createDirectories(directory.resolve("demo/run")).resolve("start-command"),
+                "understudy demo");
+        KnownNodes known = KnownNodes.read(new Terminal(environment, Locale.ROOT).console());
+        assertEquals(
+                Optional.of("systemctl start understudy-node"),
+                StartCommand.of(known.host().get(0), known));
+        assertEquals(Optional.of("understudy demo"), StartCommand.of(demo, known));
+        assertEquals(
+                Optional.empty(),
+                StartCommand.of(
+                        new Endpoints.Entry("http://127.84.1.9:8080", demo.tokenFile()), known));
+    }
+
+    @Test
+    void hintsNameTheScriptByPathUnlessTheShellFindsIt() throws IOException {
+        Path script = Path.of("../../bin/understudy").toRealPath();
+        Path other =
+                Files.copy(
+                        script,
+                        Files.createDirectory(directory.resolve("a b")).resolve("understudy"));
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("understudy"), script);
+        assertEquals("understudy", StartCommand.program(script, "/none:" + bin));
+        assertEquals("'" + other + "'", StartCommand.program(other, bin.toString()));
+        assertEquals("'" + other + "'", StartCommand.program(other, "/none"));
     }
 }
