@@ -3,7 +3,7 @@
 import { h } from "./dom.js";
 import { actions, button, openListing, table } from "./listing.js";
 import { ask, credentials } from "./node.js";
-import { clock, has, t } from "./text.js";
+import { clock, has, message, t } from "./text.js";
 
 const MOST = 25;
 const WHEN = { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", second: "2-digit" };
@@ -16,7 +16,7 @@ function query(values) {
 
 // Begins anew with what is searched for, or goes on with what is older.
 async function read(after = "") {
-  const page = await ask(`audit?${query({ text: model.text, after, limit: MOST })}`, {}, 10000);
+  const page = await ask(`audit?${query({ text: model.text, after, limit: MOST, merge: true })}`, {}, 10000);
   model.records = after === "" ? page.records : [...model.records, ...page.records];
   model.next = page.next;
   model.unanswered = page.silent;
@@ -36,8 +36,7 @@ async function saveAudit() {
 }
 
 function what(record) {
-  const meaning = `permission.${record.permission}`;
-  return [has(meaning) && h("div", {}, t(meaning)), h("div", { class: "label" }, record.object)];
+  return [h("div", {}, message(record, "action")), h("div", { class: "label" }, record.object)];
 }
 
 function change(record) {

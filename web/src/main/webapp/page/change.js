@@ -26,8 +26,8 @@ export function difference(view) {
   ];
 }
 
-// Shows what would change and asks; applies it to the version that was compared. `done` hears the version in force then.
-export function confirmChange(title, document, view, done, failed) {
+// Shows what would change and asks; `send` applies it to the version that was compared. `done` hears the version in force then.
+export function confirmChange(title, send, view, done, failed) {
   if (isAsking()) {
     return;
   }
@@ -38,7 +38,7 @@ export function confirmChange(title, document, view, done, failed) {
     buttons(t("configuration.apply-now")),
   ], async () => {
     try {
-      await done((await sent(document, view.version, false)).version);
+      await done((await send(view.version)).version);
     } catch (refusal) {
       failed(refusal);
     }
@@ -68,6 +68,6 @@ export async function changeGroup(title, { version, group }, done, failed) {
   if (view.commands && !may("configuration.commands")) {
     return t("configuration.not-yours");
   }
-  confirmChange(title, yaml(group), view, done, failed);
+  confirmChange(title, (base) => sent(yaml(group), base, false), view, done, failed);
   return undefined;
 }

@@ -7,7 +7,8 @@ import { fillForm, formOf, readIntoForm, whenFormChanges } from "./groupfile.js"
 import { errorNote, loading } from "./loading.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
-import { both, t } from "./text.js";
+import { t } from "./text.js";
+import { download, history, rollBack, showDiff } from "./versions.js";
 
 const MOST_LINES = 20;
 const $ = (id) => document.getElementById(id);
@@ -19,7 +20,7 @@ const model = {
   verdict: null,
   // The refusal that tells who applied another version meanwhile.
   overtaken: null,
-  former: [], applied: null, problem: null,
+  versions: [], applied: null, problem: null,
 };
 let asked = 0;
 
@@ -64,18 +65,7 @@ function verdict() {
 
 function mayApply() {
   const view = model.verdict?.view;
-  return !model.overtaken && isChanged() && view?.differences.length > 0 && (!view.commands || may("configuration.commands"));
-}
-
-function history() {
-  return h("section", { class: "card", "aria-label": t("configuration.former") },
-    h("h2", {}, t("configuration.former")),
-    model.former.length === 0 ? h("p", {}, t("configuration.no-former")) : h("ul", { class: "former" }, model.former.map((one) =>
-      h("li", { "data-key": one.version },
-        h("details", {}, h("summary", {}, t("configuration.by", { version: one.version, by: one.by, node: one.node, time: both(one.time) })),
-          h("pre", { class: "diff", tabindex: 0, role: "group", "aria-label": one.version }, one.document)),
-        may("configuration.change") && h("button", { type: "button", class: "quiet", "data-what": "back", "data-version": one.version },
-          t("configuration.back"))))));
+  return !model.overtaken && isChanged() && Boolean(view?.differences.some((line) => !line.startsWith("!"))) && (!view.commands || may("configuration.commands"));
 }
 
 function page() {
@@ -98,7 +88,7 @@ function page() {
           h("div", { role: "status" }, verdict()),
           editable && h("p", { class: "actions" },
             h("button", { type: "button", class: "main", "data-what": "apply", disabled: !mayApply() }, t("configuration.apply")))))),
-    model.base && history());
+    model.base && history(model.versions));
 }
 
 function draw() {
@@ -144,10 +134,10 @@ function notice(problem) {
 // Takes up what is in force. The text of somebody who has changed it stays, and is compared with that from now on.
 async function takeUp(keep) {
   try {
-    const [view, former] = await Promise.all([ask("configuration"), ask("configuration/former")]);
+    const [view, versions] = await Promise.all([ask("configuration"), ask("configuration/versions", {}, 10000)]);
     const mine = keep && isChanged();
     model.base = view;
-    model.former = former;
+    model.versions = versions;
     model.overtaken = null;
     model.problem = null;
     draw();
@@ -197,8 +187,8 @@ async function overtakenBy(view) {
   draw();
 }
 
-function confirm(title, document, view, done) {
-  confirmChange(title, document, view, async (version) => {
+function confirm(title, send, view, done) {
+  confirmChange(title, send, view, async (version) => {
     model.applied = version;
     model.problem = null;
     await done();
@@ -211,7 +201,7 @@ function confirm(title, document, view, done) {
 
 function apply() {
   const document = written();
-  confirm(t("configuration.apply-title"), document, model.verdict.view, async () => {
+  confirm(t("configuration.apply-title"), (base) => sent(document, base, false), model.verdict.view, async () => {
     // What was typed while it was applied stays.
     const more = written() !== document;
     await takeUp(more);
@@ -220,22 +210,30 @@ function apply() {
 
 // Leaves the text alone that somebody may be writing.
 async function goBack(version) {
-  const former = model.former.find((one) => one.version === version);
   model.problem = null;
   try {
-    const view = await sent(former.document, model.base.version, true);
-    if (view.differences.length === 0) {
-      model.problem = t("configuration.same");
+    const view = await rollBack(version, model.base.version, true);
+    if (view.differences.every((line) => line.startsWith("!"))) {
+      model.problem = [t("configuration.same"), ...view.differences.map((line) => line.slice(2))].join(" ");
     } else if (view.commands && !may("configuration.commands")) {
       model.problem = t("configuration.not-yours");
     } else {
-      confirm(t("configuration.back-title", { version }), former.document, view, () => takeUp(true));
+      confirm(t("configuration.back-title", { version }), (base) => rollBack(version, base, false), view, () => takeUp(true));
     }
   } catch (failed) {
     notice(failed.problem);
     model.problem = refused(failed);
   }
   draw();
+}
+
+async function compare(from, to) {
+  try {
+    await showDiff(from, to);
+  } catch (failed) {
+    model.problem = refused(failed);
+    draw();
+  }
 }
 
 function show(line) {
@@ -265,7 +263,11 @@ whenFormChanges((text) => {
 }, draw);
 document.addEventListener("click", (event) => {
   const { what, version, line } = event.target.closest("button[data-what]")?.dataset ?? {};
-  ({ apply, back: () => goBack(version), line: () => show(Number(line)), "go-on": () => takeUp(true) })[what]?.();
+  ({
+    apply, back: () => goBack(version), line: () => show(Number(line)), "go-on": () => takeUp(true),
+    changes: () => compare("", version), compare: () => compare($("diff-from").value, $("diff-to").value),
+    download: () => download(model.versions.find((one) => one.version === version)),
+  })[what]?.();
 });
 window.addEventListener("beforeunload", (event) => {
   if (isChanged()) {

@@ -14,10 +14,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Records of requests, and how they are read. */
 class AuditRoutesTest {
@@ -98,6 +101,7 @@ class AuditRoutesTest {
     void passwordsAppearAsChangedAndRolesAsTheyWere() throws Exception {
         server.post("/people/accounts", ACCOUNT.formatted("viewer"));
         assertEquals("li.wei: viewer", last().after());
+        assertEquals("Created account li.wei", last().action().toString());
         server.send(
                 server.operator("/people/accounts/li.wei")
                         .header("Content-Type", "application/json")
@@ -172,5 +176,25 @@ class AuditRoutesTest {
         assertTrue(table.body().contains(",\"'=1+1 升级\","), table.body());
         assertTrue(table.body().contains("\"beta\""), table.body());
         assertEquals("GET audit", last().object());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DONE, Switched over instance nms", "FAILED, Switch over instance nms"})
+    void theResultOfAMoveIsRecordedAndReplacesItsStartInAMergedList(String outcome, String action)
+            throws Exception {
+        server.post("/instances/nms/switchover", "{\"comment\":\"patch day\"}");
+        server.node.operationState = outcome;
+        Awaitility.await().until(() -> last().outcome().equals(outcome));
+
+        assertEquals(2, records("").size());
+        JsonNode merged = records("?merge=true&text=over+instance");
+        assertEquals(List.of(action), merged.findValuesAsText("action"));
+        assertTrue(merged.at("/0/comment").asText().startsWith("patch day; "), merged::toString);
+        String csv = server.send(server.operator("/audit").header("Accept", "text/csv")).body();
+        assertTrue(csv.contains(action), csv);
+    }
+
+    private JsonNode records(String query) throws Exception {
+        return new ObjectMapper().readTree(server.get("/audit" + query).body()).path("records");
     }
 }

@@ -377,11 +377,34 @@ class ConsolePagesTest {
         browser.press(Browser.Key.ENTER);
         browser.until("document.querySelector('.note.good')?.innerText.includes('2.2')");
         assertEquals(mine, server.node.inForce.document());
+    }
+
+    @Test
+    void configurationVersionsAreComparedRolledBackAndAudited() throws Exception {
+        String plain = "- group: campus\n  nodes: [alpha, beta]\n  instances:\n  - name: nms\n";
+        server.node.earlier.add(new ConfigurationView("2.0", plain));
+        server.node.inForce =
+                new ConfigurationView(
+                        "2.1",
+                        plain + "    services: [{name: web, kind: process, start: [web]}]\n");
+        visit("configuration.html");
+        browser.until(
+                "document.getElementById('versions')?.innerText.includes('Added service web')");
+        browser.click("[data-what=compare]");
+        browser.until("document.querySelector('#ask .diff .add')?.innerText.includes('web')");
+        browser.press(Browser.Key.ESCAPE);
 
         browser.click("[data-what=back]");
-        browser.until("document.getElementById('ask').open");
+        browser.until("document.querySelector('#ask .diff .del')");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.getElementById('text').value === 'group: before\\n'");
+        browser.until("document.getElementById('versions').innerText.includes('2.2 (current)')");
+        assertFalse(written().contains("web"), written());
+        browser.look("configuration-history");
+
+        visit("audit.html");
+        browser.until(
+                "document.body.innerText.includes('version 2.0: Removed service web of nms')");
+        browser.look("audit-action");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.understudy.ejb.management.ClassPathScanner;
 import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.node.face.Node;
 import io.understudy.web.audit.AuditFilter;
+import io.understudy.web.audit.OperationMonitor;
 import io.understudy.web.backup.ClusterBackupSource;
 import io.understudy.web.backup.FakeClusterBackups;
 import io.understudy.web.copy.CopySource;
@@ -164,6 +165,7 @@ final class RestServer implements AutoCloseable {
                         bind(grid).to(GridStatus.class);
                         bind(jobs).to(ClusterJobs.class);
                         bind(waiters).to(EventWaiters.class);
+                        bind(new OperationMonitor(executor)).to(OperationMonitor.class);
                         bind(BeanContainer.registry(run)).to(ServiceRegistry.class);
 
                         for (Class<?> type :

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
+import io.understudy.json.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -104,9 +107,65 @@ class ChangesIT {
                 () -> !runs(sound));
     }
 
-    /** One has them in the group file, the other as of old, on the host that comes to serve. */
     @Test
     @Order(4)
+    void rollbackKeepsAnEnabledServiceAndEveryStepIsAudited(Cluster cluster) throws IOException {
+        cluster.awaitNormal();
+        String version =
+                Json.LENIENT
+                        .readTree(done(cluster, "config", "show", "--json"))
+                        .path("version")
+                        .asText();
+        Path older =
+                Files.writeString(
+                        cluster.layout().directory().resolve("older.yaml"),
+                        done(cluster, "config", "show"));
+        assertSays("No changes", done(cluster, "apply", "-f", older.toString()));
+
+        done(cluster, "enable", "devices", "--yes");
+        String enabled = done(cluster, "config", "show");
+        assertSays("understudy disable devices", done(cluster, "apply", "-f", older.toString()));
+        assertEquals(enabled, done(cluster, "config", "show"));
+
+        Path sound = sound(cluster, "before");
+        applied(cluster, sound);
+        awaitRunning(cluster, sound);
+        assertSays("Added service devices", done(cluster, "config", "history"));
+        assertSays("instances[bell]", done(cluster, "config", "diff"));
+        done(cluster, "service", "restart", BELL, BELL);
+        awaitAudit(cluster, "Restarted bell of bell on alpha  DONE");
+        done(cluster, "switchover", BELL);
+        awaitAudit(cluster, "Switched over instance bell  DONE");
+        done(cluster, "service", "stop", Layout.INSTANCE, "devices", "--yes");
+        awaitAudit(cluster, "Stopped devices of " + Layout.INSTANCE + " on alpha  DONE");
+
+        assertSays(
+                "Applied",
+                run(cluster, Layout.BETA, List.of("config", "rollback", version)).output());
+        awaitAudit(cluster, "Rolled back to configuration version " + version);
+        assertSays("Nothing to roll back", done(cluster, "config", "rollback", version));
+        assertEquals(enabled, done(cluster, "config", "show"));
+
+        done(cluster, "disable", "devices", "--yes");
+        assertSays("no longer be backed up", done(cluster, "config", "rollback", version));
+        assertEquals(Files.readString(older), done(cluster, "config", "show"));
+    }
+
+    private static void awaitAudit(Cluster cluster, String line) {
+        Supplier<String> audit =
+                () -> {
+                    try {
+                        return done(cluster, "audit");
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                };
+        Await.until("the audit log has " + line, LIMIT, audit, () -> audit.get().contains(line));
+    }
+
+    /** One has them in the group file, the other as of old, on the host that comes to serve. */
+    @Test
+    @Order(5)
     void databasesWithRaisedSettingsServeAfterTheLossOfTheActiveHost(Cluster cluster)
             throws IOException {
         cluster.apply(group(cluster, "        settings: { max_connections: 300 }\n"));
@@ -266,9 +325,14 @@ class ChangesIT {
     }
 
     private static Command run(Cluster cluster, List<String> words) throws IOException {
+        return run(cluster, Layout.ALPHA, words);
+    }
+
+    private static Command run(Cluster cluster, String node, List<String> words)
+            throws IOException {
         List<String> all = new ArrayList<>(words);
-        all.addAll(List.of("--url", cluster.layout().url(Layout.ALPHA), "--token-file"));
-        all.add(cluster.layout().token(Layout.ALPHA).toString());
+        all.addAll(List.of("--url", cluster.layout().url(node), "--token-file"));
+        all.add(cluster.layout().token(node).toString());
         return Command.run(cluster.distribution(), LIMIT, all);
     }
 

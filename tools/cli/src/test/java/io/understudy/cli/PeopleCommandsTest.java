@@ -76,7 +76,7 @@ class PeopleCommandsTest {
     @Test
     void whoChangedWhatIsLinesOrATable() {
         node.answers(
-                "GET /api/v1/audit?limit=2&who=li.wei",
+                "GET /api/v1/audit?limit=2&who=li.wei&merge=true",
                 200,
                 "{\"records\":[{\"time\":\"x\",\"who\":\"li.wei\",\"how\":\"session\","
                         + "\"from\":\"-\",\"object\":\"POST b\",\"outcome\":\"DONE\",\"times\":2},"

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +31,9 @@ final class AuditCsv {
                                     "after",
                                     "outcome",
                                     "comment",
-                                    "times"));
+                                    "times",
+                                    "action",
+                                    "operation"));
 
     /** Characters that start a spreadsheet formula, including full-width forms. */
     private static final String FORMULA = "=+-@\t\r\n\uff1d\uff0b\uff0d\uff20";
@@ -47,7 +50,9 @@ final class AuditCsv {
 
     /** Returns a line whose outcome column explains why a member's records are missing. */
     static String missing(String member, String why) {
-        return line(new AuditRecord(0, "", member, "", "", "", "", "", "", "", why, "", 0, ""));
+        return line(
+                new AuditRecord(
+                        0, "", member, "", "", "", "", "", "", "", why, "", 0, "", null, null));
     }
 
     private static String line(AuditRecord record) {
@@ -65,7 +70,9 @@ final class AuditCsv {
                         record.after(),
                         record.outcome(),
                         record.comment(),
-                        Integer.toString(record.times())));
+                        Integer.toString(record.times()),
+                        Objects.toString(record.action(), ""),
+                        Objects.toString(record.operation(), "")));
     }
 
     private static String line(Stream<String> fields) {

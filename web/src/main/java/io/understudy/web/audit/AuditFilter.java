@@ -3,6 +3,7 @@ package io.understudy.web.audit;
 import io.understudy.access.api.AccessServices;
 import io.understudy.access.api.AuditLog;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.ProblemDetails;
 import io.understudy.web.problem.ProblemMapper;
@@ -25,6 +26,9 @@ import jakarta.ws.rs.ext.Provider;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +50,7 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     private static final String READS_A_BODY = "configuration.read";
 
     /** The permissions to read rows of any table, which counts as an export. */
-    private static final Set<String> READS_ROWS = Set.of("split.read", "backup.manage");
+    static final Set<String> READS_ROWS = Set.of("split.read", "backup.manage");
 
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final int MOST_CHARACTERS = 500;
@@ -55,6 +59,7 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     @Context private ResourceInfo resource;
     @Context private HttpServletRequest servlet;
     @Inject private NodeSource source;
+    @Inject private OperationMonitor operations;
 
     @Override
     public void filter(ContainerRequestContext request) {
@@ -92,18 +97,72 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
                 || !isRecorded(request, response)) {
             return;
         }
-        AuditLog.Deed deed = deed(request, response);
-        if (response.getStatus() < 400) {
-            audit.get().done(deed);
-            if (servlet.getAttribute(AuditNote.COMPLETION) instanceof AuditNote.Pending pending) {
-                pending.stage().thenAccept(end -> audit.get().done(completed(deed, end)));
-            }
-        } else {
-            audit.get().refused(deed);
+        Function<String, Phrase> action = action(request, response);
+        if (response.getStatus() >= 400) {
+            audit.get().refused(deed(request, response, action, null));
+            return;
+        }
+        Optional<CompletionStage<AuditNote.Completion>> completion = completion();
+        AuditLog.Deed deed =
+                deed(
+                        request,
+                        response,
+                        action,
+                        completion.isPresent() ? UUID.randomUUID().toString() : null);
+        audit.get().done(deed);
+        completion.ifPresent(
+                stage -> stage.thenAccept(end -> audit.get().done(completed(deed, end, action))));
+    }
+
+    private Optional<CompletionStage<AuditNote.Completion>> completion() {
+        Object noted = servlet.getAttribute(AuditNote.COMPLETION);
+        if (noted instanceof OperationMonitor.Probe probe) {
+            return Optional.of(operations.follow(probe));
+        }
+        return noted instanceof AuditNote.Pending pending
+                ? Optional.of(pending.stage())
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the action's text by outcome. The function can be used after the request has ended.
+     */
+    private Function<String, Phrase> action(
+            ContainerRequestContext request, ContainerResponseContext response) {
+        if (servlet.getAttribute(AuditNote.SUMMARY) instanceof Phrase summary) {
+            return outcome -> summary;
+        }
+        if (servlet.getAttribute(AuditNote.ACTION) instanceof AuditAction action) {
+            return action::text;
+        }
+        String object = object(request, response);
+        String name = said(AuditNote.NAME);
+        String node = said(AuditNote.NODE).isEmpty() ? ownName() : said(AuditNote.NODE);
+        return outcome -> AuditAction.describe(object, name, node, outcome);
+    }
+
+    private String ownName() {
+        try {
+            return source.names().node();
+        } catch (RefusedException withoutNode) {
+            return NOBODY;
         }
     }
 
-    private static AuditLog.Deed completed(AuditLog.Deed begun, AuditNote.Completion end) {
+    /** Strangers may ask for anything, so their requests are all recorded as the same one. */
+    private static boolean isStranger(ContainerResponseContext response) {
+        return response.getStatus() == 401 || response.getStatus() == 429;
+    }
+
+    private static String object(
+            ContainerRequestContext request, ContainerResponseContext response) {
+        return isStranger(response)
+                ? NOBODY
+                : cut(request.getMethod() + " " + request.getUriInfo().getPath());
+    }
+
+    private static AuditLog.Deed completed(
+            AuditLog.Deed begun, AuditNote.Completion end, Function<String, Phrase> action) {
         return new AuditLog.Deed(
                 begun.who(),
                 begun.how(),
@@ -113,7 +172,9 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
                 "",
                 "",
                 end.outcome(),
-                cut(end.comment()));
+                cut(end.comment()),
+                action.apply(end.outcome()),
+                begun.operation());
     }
 
     private boolean isRecorded(ContainerRequestContext request, ContainerResponseContext response) {
@@ -133,25 +194,29 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
                         .anyMatch(query -> query != null && query.value().equals(DRY_RUN));
     }
 
-    private AuditLog.Deed deed(ContainerRequestContext request, ContainerResponseContext response) {
+    private AuditLog.Deed deed(
+            ContainerRequestContext request,
+            ContainerResponseContext response,
+            Function<String, Phrase> action,
+            String operation) {
         SecurityContext known = request.getSecurityContext();
         Optional<Caller> caller =
                 known != null && known.getUserPrincipal() instanceof Caller one
                         ? Optional.of(one)
                         : Optional.empty();
         String entered = said(AuditNote.WHO);
-        // Strangers may ask for anything; that they did is one thing.
-        boolean stranger = response.getStatus() == 401 || response.getStatus() == 429;
         return new AuditLog.Deed(
                 caller.map(Caller::account).orElse(entered.isEmpty() ? NOBODY : entered),
                 caller.map(AuditFilter::how).orElse(entered.isEmpty() ? NOBODY : "session"),
                 ClientAddressFilter.clientAddress(servlet),
-                stranger ? NOBODY : needed(),
-                stranger ? NOBODY : cut(request.getMethod() + " " + request.getUriInfo().getPath()),
+                isStranger(response) ? NOBODY : needed(),
+                object(request, response),
                 cut(said(AuditNote.BEFORE)),
                 cut(said(AuditNote.AFTER)),
                 outcome(response),
-                cut(said(AuditNote.COMMENT)));
+                cut(said(AuditNote.COMMENT)),
+                action.apply(outcome(response)),
+                operation);
     }
 
     private static String how(Caller caller) {

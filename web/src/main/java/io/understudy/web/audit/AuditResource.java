@@ -1,6 +1,7 @@
 package io.understudy.web.audit;
 
 import io.understudy.access.api.AuditLog;
+import io.understudy.access.audit.model.AuditRecord;
 import io.understudy.access.audit.model.AuditSearch;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
@@ -17,6 +18,10 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -58,10 +63,45 @@ public class AuditResource {
             @Parameter(description = "The `next` of the previous page") @QueryParam("after")
                     String after,
             @Parameter(description = "At most so many, 1 to 500, usually 50") @QueryParam("limit")
-                    String limit)
+                    String limit,
+            @Parameter(description = "true: omit a BEGUN record whose result is on this page")
+                    @QueryParam("merge")
+                    String merge)
             throws RefusedException {
         int most = (int) Malformed.number("limit", limit, 1, AuditSearch.MOST, USUAL);
-        return source.access().audit().search(search(text, who, since, until, after, most));
+        AuditLog.Page page = find(search(text, who, since, until, after, most));
+        return Malformed.flag("merge", merge)
+                ? new AuditLog.Page(merged(page.records()), page.next(), page.silent())
+                : page;
+    }
+
+    private AuditLog.Page find(AuditSearch wanted) throws RefusedException {
+        AuditLog.Page page = source.access().audit().search(wanted);
+        return new AuditLog.Page(
+                page.records().stream().map(AuditAction::addTo).toList(),
+                page.next(),
+                page.silent());
+    }
+
+    /** Keeps the newest record of each operation, with the comments of both. */
+    private static List<AuditRecord> merged(List<AuditRecord> newestFirst) {
+        Map<String, AuditRecord> shown = new LinkedHashMap<>();
+        for (AuditRecord record : newestFirst) {
+            shown.merge(
+                    Objects.requireNonNullElse(record.operation(), record.place()),
+                    record,
+                    AuditResource::merged);
+        }
+        return List.copyOf(shown.values());
+    }
+
+    private static AuditRecord merged(AuditRecord end, AuditRecord begun) {
+        if (end.comment().contains(begun.comment())) {
+            return end;
+        }
+        return end.with(
+                end.action(),
+                begun.comment() + (end.comment().isEmpty() ? "" : "; " + end.comment()));
     }
 
     /** Returns records for a spreadsheet. */
@@ -84,7 +124,7 @@ public class AuditResource {
         Set<String> silent = new TreeSet<>();
         String next = "";
         for (int i = 0; i < MOST_PAGES && (i == 0 || !next.isEmpty()); i++) {
-            AuditLog.Page page = source.access().audit().search(wanted.after(next));
+            AuditLog.Page page = find(wanted.after(next));
             table.append(AuditCsv.lines(page.records()));
             silent.addAll(page.silent());
             next = page.next();

@@ -22,6 +22,9 @@ public final class RecordedChange {
             HttpServletRequest request, Object before, Object after, String secret) {
         Map<String, Object> former = fields(before);
         Map<String, Object> next = fields(after);
+        if (next.getOrDefault("name", former.get("name")) instanceof String name) {
+            AuditNote.name(request, name);
+        }
         Map<String, Object> same = new TreeMap<>(former);
         same.entrySet().removeIf(e -> !Objects.equals(e.getValue(), next.get(e.getKey())));
         former.keySet().removeAll(same.keySet());

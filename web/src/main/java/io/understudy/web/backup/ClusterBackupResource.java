@@ -250,6 +250,7 @@ public class ClusterBackupResource {
                                         body.passphrase(),
                                         Caller.of(caller).getName()),
                         request);
+        AuditNote.name(request, Objects.toString(body.database(), ""));
         AuditNote.comment(
                 request,
                 Objects.toString(body.database(), "")
@@ -349,6 +350,7 @@ public class ClusterBackupResource {
                 accepted(
                         source.backups().compare(body.instance(), Caller.of(caller).getName()),
                         request);
+        AuditNote.name(request, body.instance());
         AuditNote.comment(request, body.instance());
         return started;
     }

@@ -41,6 +41,7 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -168,7 +169,8 @@ public class ConfigurationResource {
                         only,
                         expected(ifMatch),
                         Caller.of(caller),
-                        request);
+                        request,
+                        summary -> summary);
         return respond(view, headers);
     }
 
@@ -180,9 +182,8 @@ public class ConfigurationResource {
     @Operation(
             summary = "List at most 32 versions, the current one first",
             description = "Includes those that only another node has.")
-    public List<ConfigurationRevision> versions(@Context HttpHeaders headers)
-            throws RefusedException {
-        return source.node().groups().revisions(locale(headers));
+    public List<ConfigurationRevision> versions() throws RefusedException {
+        return source.node().groups().revisions();
     }
 
     /** Compares two versions. */
@@ -239,7 +240,8 @@ public class ConfigurationResource {
                         Malformed.flag("dryRun", dryRun),
                         expected(ifMatch),
                         Caller.of(caller),
-                        request);
+                        request,
+                        summary -> Phrase.of("configuration.rolled-back", version, summary));
         return respond(view, headers);
     }
 
@@ -254,7 +256,8 @@ public class ConfigurationResource {
             boolean dryRun,
             Optional<String> ifMatch,
             Caller by,
-            HttpServletRequest request)
+            HttpServletRequest request,
+            UnaryOperator<Phrase> auditText)
             throws RefusedException, InvalidConfigurationException {
         Optional<String> expected = ifMatch;
         if (!dryRun && !by.isGranted(COMMANDS)) {
@@ -267,7 +270,22 @@ public class ConfigurationResource {
         String before = expected.orElse(source.node().groups().configuration().version());
         ApplyView view = update.run(by.getName(), dryRun, expected);
         AuditNote.change(request, before, view.version());
+        if (!dryRun) {
+            summary(before, view)
+                    .map(auditText)
+                    .ifPresent(text -> AuditNote.summary(request, text));
+        }
         return view;
+    }
+
+    /** The change is made, so a version that is missing from the history must not fail it. */
+    private Optional<Phrase> summary(String before, ApplyView view) {
+        try {
+            return Optional.of(
+                    source.node().groups().diff(Optional.of(before), view.version()).summary());
+        } catch (RefusedException notKept) {
+            return Optional.empty();
+        }
     }
 
     private static Response respond(ApplyView view, HttpHeaders headers) {

@@ -9,11 +9,15 @@ import io.understudy.core.view.CopyRunView;
 import io.understudy.core.view.CopySetView;
 import io.understudy.core.view.PreflightView;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
+import io.understudy.web.audit.AuditAction;
+import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -27,6 +31,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -82,11 +88,15 @@ public class CopyResource {
     public Response begin(
             @PathParam("name") String name,
             RunRequest body,
+            @Context HttpServletRequest servlet,
             @Context SecurityContext caller,
             @Context UriInfo uri)
             throws RefusedException {
         InstanceName instance = nodes.instance(name);
         CopyRequest request = RunRequest.of(body, instance, caller.getUserPrincipal().getName());
+        AuditNote.action(
+                servlet,
+                new AuditAction(request.kind().name(), Phrase.of("object.DATABASES", name)));
         if (REPLACING.contains(request.kind())) {
             Caller.of(caller).require("copies.restore");
         }
@@ -95,6 +105,7 @@ public class CopyResource {
             nodes.node().groups().requireChangeable(instance);
         }
         CopyRunView run = copies.begin(request);
+        AuditNote.follow(servlet, elapsed -> outcome(copies.run(instance, run.id())));
         return Response.accepted(run)
                 .location(uri.getAbsolutePathBuilder().path(run.id()).build())
                 .build();
@@ -173,5 +184,18 @@ public class CopyResource {
     public PreflightView compare(@PathParam("name") String name) throws RefusedException {
         InstanceName instance = nodes.instance(name);
         return source.copies().preflight(instance, true);
+    }
+
+    private static Optional<AuditNote.Completion> outcome(CopyRunView run) {
+        String problem =
+                run.parts().stream()
+                        .map(CopyRunView.Part::problem)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .map(Phrase::toString)
+                        .orElse("");
+        return run.state().equals("RUNNING")
+                ? Optional.empty()
+                : Optional.of(new AuditNote.Completion(run.state(), problem));
     }
 }

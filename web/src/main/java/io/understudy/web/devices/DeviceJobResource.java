@@ -25,6 +25,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -85,7 +86,14 @@ public class DeviceJobResource {
             throws ServiceException {
         DeviceJob job = jobs.submit(body, Caller.of(caller).getName());
         AuditNote.comment(request, "job " + job.id() + ": " + job.kind() + " of " + job.devices());
+        AuditNote.name(request, Long.toString(job.id()));
+        AuditNote.follow(request, elapsed -> outcome(jobs.find(job.id()).job()));
         return Response.accepted(job).build();
+    }
+
+    private static Optional<AuditNote.Completion> outcome(DeviceJob job) {
+        String outcome = job.failed() > 0 ? "FAILED" : job.stopped() ? "STOPPED" : "DONE";
+        return Optional.ofNullable(job.ended()).map(time -> new AuditNote.Completion(outcome, ""));
     }
 
     @DELETE

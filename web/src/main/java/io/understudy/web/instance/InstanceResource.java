@@ -4,6 +4,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.OperationView;
+import io.understudy.node.face.Actions;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.OperatorCommand;
 import io.understudy.node.face.RefusedException;
@@ -31,6 +32,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -106,6 +108,12 @@ public class InstanceResource {
                 peerIsOff
                         ? source.node().emergency().failOverAlone(command)
                         : source.node().actions().submit(command);
+        Actions actions = source.node().actions();
+        AuditNote.follow(
+                request,
+                elapsed ->
+                        actions.operation(operation.id(), Locale.ENGLISH)
+                                .flatMap(InstanceResource::outcome));
         return Response.accepted(operation)
                 .location(uri.getBaseUriBuilder().path("operations").path(operation.id()).build())
                 .build();
@@ -210,6 +218,14 @@ public class InstanceResource {
                                 .map(node -> question.test(node.status(), InstanceName.of(name)))
                                 .orElse(false);
         return Response.status(yes ? 200 : 503).entity(yes ? "yes\n" : "no\n").build();
+    }
+
+    private static Optional<AuditNote.Completion> outcome(OperationView operation) {
+        return operation.state().equals("RUNNING")
+                ? Optional.empty()
+                : Optional.of(
+                        new AuditNote.Completion(
+                                operation.state(), Objects.toString(operation.message(), "")));
     }
 
     private static OperatorAction kind(String action) throws RefusedException {

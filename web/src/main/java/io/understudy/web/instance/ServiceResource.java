@@ -1,15 +1,20 @@
 package io.understudy.web.instance;
 
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.view.ClusterView;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ServiceLogView;
 import io.understudy.node.face.ServiceRequest;
+import io.understudy.node.face.Status;
 import io.understudy.text.Phrase;
+import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -63,9 +68,10 @@ public class ServiceResource {
             @PathParam("name") String name,
             @PathParam("service") String service,
             @QueryParam("node") String node,
-            @Context SecurityContext caller)
+            @Context SecurityContext caller,
+            @Context HttpServletRequest request)
             throws RefusedException {
-        return act(name, service, node, ServiceRequest.Action.START, false, caller);
+        return act(name, service, node, ServiceRequest.Action.START, false, caller, request);
     }
 
     /** Begins to stop it; it stays stopped until it is started by hand or its instance anew. */
@@ -91,9 +97,10 @@ public class ServiceResource {
             @PathParam("service") String service,
             @QueryParam("confirm") @DefaultValue("false") boolean confirm,
             @QueryParam("node") String node,
-            @Context SecurityContext caller)
+            @Context SecurityContext caller,
+            @Context HttpServletRequest request)
             throws RefusedException {
-        return act(name, service, node, ServiceRequest.Action.STOP, confirm, caller);
+        return act(name, service, node, ServiceRequest.Action.STOP, confirm, caller, request);
     }
 
     /** Begins to stop it and start it as it is configured now, which is no failure. */
@@ -111,9 +118,10 @@ public class ServiceResource {
             @PathParam("name") String name,
             @PathParam("service") String service,
             @QueryParam("node") String node,
-            @Context SecurityContext caller)
+            @Context SecurityContext caller,
+            @Context HttpServletRequest request)
             throws RefusedException {
-        return act(name, service, node, ServiceRequest.Action.RESTART, false, caller);
+        return act(name, service, node, ServiceRequest.Action.RESTART, false, caller, request);
     }
 
     private Response act(
@@ -122,19 +130,33 @@ public class ServiceResource {
             String node,
             ServiceRequest.Action action,
             boolean confirm,
-            SecurityContext caller)
+            SecurityContext caller,
+            HttpServletRequest request)
             throws RefusedException {
+        AuditNote.node(request, node);
+        InstanceName instance = source.instance(name);
+        Status status = source.node().status();
+        ClusterView before = status.view(instance);
         NodeName acting =
                 source.node()
                         .services()
                         .service(
                                 new ServiceRequest(
-                                        source.instance(name),
+                                        instance,
                                         service,
                                         action,
                                         confirm,
                                         caller.getUserPrincipal().getName(),
                                         nodeName(node)));
+        AuditNote.node(request, acting.value());
+        AuditNote.follow(
+                request,
+                new ServiceProbe(
+                        action,
+                        ServiceProbe.find(before, name, service, acting.value()),
+                        () ->
+                                ServiceProbe.find(
+                                        status.view(instance), name, service, acting.value())));
         return Response.accepted(new Begun(service, action.word(), acting.value())).build();
     }
 

@@ -6,12 +6,15 @@ import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.RemovalView;
 import io.understudy.text.Phrase;
+import io.understudy.web.audit.AuditNote;
+import io.understudy.web.audit.NodeStopProbe;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.node.StopRequest;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -94,11 +97,18 @@ public class MemberResource {
             content = @Content(schema = @Schema(implementation = Stopping.class)))
     @APIResponse(responseCode = "503", description = "It does not answer, or is a witness")
     public Response stop(
-            @PathParam("name") String name, StopRequest body, @Context SecurityContext caller)
+            @PathParam("name") String name,
+            StopRequest body,
+            @Context HttpServletRequest request,
+            @Context SecurityContext caller)
             throws RefusedException {
         boolean handOver = body != null && Boolean.TRUE.equals(body.handOver());
         StopPlan plan = StopPlan.of(source.node().status().view(), name);
         source.node().hosts().stop(member(name), handOver, caller.getUserPrincipal().getName());
+        AuditNote.follow(
+                request,
+                new NodeStopProbe(
+                        source.node().status(), name, name.equals(source.names().node())));
         return Response.accepted(
                         new Stopping(name, plan.handedOver(handOver), plan.parked(handOver)))
                 .build();

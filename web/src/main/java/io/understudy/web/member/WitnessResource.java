@@ -70,6 +70,7 @@ public class WitnessResource {
         if (body == null || body.name() == null || body.address() == null) {
             throw Malformed.lacks("name", "address");
         }
+        AuditNote.name(request, body.name());
         AuditNote.change(request, "", body.name() + "@" + body.address());
         return source.node()
                 .witnesses()
@@ -107,6 +108,7 @@ public class WitnessResource {
         if (body.castingVote() == null && (body.share() != null || body.fenceAgent() != null)) {
             keys.put("cluster.casting-vote", body.share() != null ? "share" : "fence");
         }
+        AuditNote.name(request, body.name());
         AuditNote.change(request, body.name(), keys.toString());
         return source.node().witnesses().removeWitness(MemberResource.member(body.name()), keys);
     }

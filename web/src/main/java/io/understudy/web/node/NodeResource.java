@@ -3,12 +3,15 @@ package io.understudy.web.node;
 import io.understudy.core.view.InfoView;
 import io.understudy.node.face.Readiness;
 import io.understudy.node.face.RefusedException;
+import io.understudy.web.audit.AuditNote;
+import io.understudy.web.audit.NodeStopProbe;
 import io.understudy.web.notice.NoticeSource;
 import io.understudy.web.security.AccessGate;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -88,12 +91,15 @@ public class NodeResource {
     @APIResponse(responseCode = "202", description = "Started")
     public Response stop(
             StopRequest body,
+            @Context HttpServletRequest request,
             @Parameter(description = "true: the host shuts down") @QueryParam("shutdown")
                     boolean shutdown,
             @Context SecurityContext caller)
             throws RefusedException {
         boolean handOver = body != null && Boolean.TRUE.equals(body.handOver());
         String by = caller.getUserPrincipal().getName();
+        AuditNote.follow(
+                request, new NodeStopProbe(source.node().status(), source.names().node(), true));
         if (shutdown) {
             source.node().actions().stopForShutdown(by);
         } else {

@@ -116,6 +116,7 @@ public class PeopleResource {
                                 role(body.role()).orElse(Role.VIEWER),
                                 body.password(),
                                 Caller.of(caller).getName());
+        AuditNote.name(request, made.name());
         AuditNote.change(request, "", made.name() + ": " + made.role());
         return Response.status(Response.Status.CREATED).tag(tag(made)).entity(made).build();
     }

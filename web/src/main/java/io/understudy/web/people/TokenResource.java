@@ -122,6 +122,7 @@ public class TokenResource {
                                         body.name(), role, named, lasts, owner(caller)),
                                 caller.getName());
         String rights = named.isEmpty() ? "" : " with " + String.join(", ", new TreeSet<>(named));
+        AuditNote.name(servlet, body.name());
         AuditNote.change(servlet, "", body.name() + ": " + role.word() + rights);
         return Response.status(Response.Status.CREATED).entity(made).build();
     }

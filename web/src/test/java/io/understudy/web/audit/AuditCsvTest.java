@@ -26,7 +26,9 @@ class AuditCsvTest {
                 "DONE",
                 "patch day",
                 1,
-                "");
+                "",
+                null,
+                null);
     }
 
     @ParameterizedTest
@@ -44,7 +46,7 @@ class AuditCsvTest {
 
     @Test
     void emptyFieldsAreQuotedAndLinesEndWithCrLf() {
-        String expected = "'','','0','','','','','','','','NO_ANSWER','','0'\r\n";
+        String expected = "'','','0','','','','','','','','NO_ANSWER','','0','',''\r\n";
         assertEquals(expected.replace('\'', '"'), AuditCsv.missing("-", "NO_ANSWER"));
     }
 }

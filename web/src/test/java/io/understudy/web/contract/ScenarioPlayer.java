@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +44,7 @@ final class ScenarioPlayer {
     private final Installation installation;
     private final Map<String, String> tokens = new HashMap<>();
     private final Map<String, String> variables = new HashMap<>();
+    private final Set<String> runningDeviceJobs = new HashSet<>();
     private long lastAudited;
 
     /** The page cursor of the last response, for a query. */
@@ -76,7 +78,10 @@ final class ScenarioPlayer {
     void beginScenario() throws Exception {
         variables.clear();
         variables.putAll(installation.ports());
-        newAuditRecords();
+        Awaitility.await("an audit record of the end of each device job")
+                .atMost(LIMIT)
+                .pollInSameThread()
+                .until(() -> newAuditRecords().isEmpty() && runningDeviceJobs.isEmpty());
     }
 
     /** Plays a step, and returns it with what happened in place of its recording. */
@@ -230,9 +235,25 @@ final class ScenarioPlayer {
             long number = record.get("number").asLong();
             if (number > known) {
                 lastAudited = Math.max(lastAudited, number);
-                records.insert(0, ((ObjectNode) record).retain(AUDIT_FIELDS));
+                if (!endsDeviceJob(record)) {
+                    records.insert(0, ((ObjectNode) record).retain(AUDIT_FIELDS));
+                }
             }
         }
         return records;
+    }
+
+    /** A device job ends during any later step, so the record of its result belongs to none. */
+    private boolean endsDeviceJob(JsonNode record) {
+        if (!record.get("object").asText().equals("POST devices/jobs")
+                || !record.hasNonNull("operation")) {
+            return false;
+        }
+        // The two records of a job may be read in either order.
+        String operation = record.get("operation").asText();
+        if (!runningDeviceJobs.remove(operation)) {
+            runningDeviceJobs.add(operation);
+        }
+        return !record.get("outcome").asText().equals("BEGUN");
     }
 }

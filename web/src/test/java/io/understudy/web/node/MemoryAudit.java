@@ -26,7 +26,7 @@ public final class MemoryAudit implements AuditLog {
     }
 
     @Override
-    public void done(Deed deed) {
+    public synchronized void done(Deed deed) {
         if (!broken) {
             records.add(
                     new AuditRecord(
@@ -43,7 +43,9 @@ public final class MemoryAudit implements AuditLog {
                             deed.outcome(),
                             deed.comment(),
                             1,
-                            ""));
+                            "",
+                            deed.action(),
+                            deed.operation()));
         }
     }
 

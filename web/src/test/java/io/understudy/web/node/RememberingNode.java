@@ -378,8 +378,8 @@ public final class RememberingNode
     }
 
     @Override
-    public List<ConfigurationRevision> revisions(Locale locale) {
-        return versions().list(locale);
+    public List<ConfigurationRevision> revisions() {
+        return versions().list();
     }
 
     @Override

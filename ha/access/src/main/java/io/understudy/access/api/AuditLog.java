@@ -4,6 +4,7 @@ import io.understudy.access.audit.model.AuditRecord;
 import io.understudy.access.audit.model.AuditSearch;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.text.Phrase;
 import java.util.List;
 
 /** The audit log. Each node stores the requests that it handled; a search covers all nodes. */
@@ -19,7 +20,24 @@ public interface AuditLog {
             String before,
             String after,
             String outcome,
-            String comment) {}
+            String comment,
+            Phrase action,
+            String operation) {
+
+        /** Creates one whose action follows from its object. */
+        public Deed(
+                String who,
+                String how,
+                String from,
+                String permission,
+                String object,
+                String before,
+                String after,
+                String outcome,
+                String comment) {
+            this(who, how, from, permission, object, before, after, outcome, comment, null, null);
+        }
+    }
 
     /**
      * One page of search results.

@@ -186,7 +186,9 @@ final class AuditFiles {
                                     deed.outcome(),
                                     deed.comment(),
                                     times,
-                                    hash(last));
+                                    hash(last),
+                                    deed.action(),
+                                    deed.operation());
                     byte[] line = PeerJson.write(next);
                     write(line);
                     number = next.number();

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -66,16 +65,16 @@ public final class ConfigurationHistory {
     }
 
     /** Returns the current version, and then the earlier ones, newest first. */
-    public List<ConfigurationRevision> list(Locale locale) {
+    public List<ConfigurationRevision> list() {
         List<ConfigurationRevision> revisions = new ArrayList<>();
         List<GroupConfiguration> before = List.of();
         long previous = 0;
         for (Document one : all()) {
             List<GroupConfiguration> groups = Configurations.groups(one.text());
-            String summary =
+            Phrase summary =
                     one.version().revision() == previous + 1
-                            ? ChangeSummary.of(before, groups).in(locale)
-                            : "";
+                            ? ChangeSummary.of(before, groups)
+                            : null;
             revisions.add(
                     0,
                     new ConfigurationRevision(

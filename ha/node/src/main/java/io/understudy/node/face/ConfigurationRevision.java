@@ -1,5 +1,8 @@
 package io.understudy.node.face;
 
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
+
 /**
  * One entry of the configuration history.
  *
@@ -7,8 +10,13 @@ package io.understudy.node.face;
  * @param by who applied it
  * @param node the node that received the request
  * @param time ISO 8601 with offset
- * @param summary what it changed; empty if the version before it is no longer kept
+ * @param summary what it changed; null if the version before it is no longer kept
  * @param document the group files, YAML
  */
 public record ConfigurationRevision(
-        String version, String by, String node, String time, String summary, String document) {}
+        String version,
+        String by,
+        String node,
+        String time,
+        @EnglishInJson Phrase summary,
+        String document) {}

@@ -4,7 +4,6 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The groups of the cluster: shown, and changed as a whole or in their nodes. */
@@ -60,7 +59,7 @@ public interface Groups {
             throws InvalidConfigurationException, RefusedException;
 
     /** Returns at most 32 versions, the current one first. May wait 2 s for each other node. */
-    List<ConfigurationRevision> revisions(Locale locale);
+    List<ConfigurationRevision> revisions();
 
     /**
      * Compares two versions.

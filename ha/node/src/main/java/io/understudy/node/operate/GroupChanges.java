@@ -120,8 +120,8 @@ public record GroupChanges(
     }
 
     @Override
-    public List<ConfigurationRevision> revisions(Locale locale) {
-        return history.list(locale);
+    public List<ConfigurationRevision> revisions() {
+        return history.list();
     }
 
     @Override

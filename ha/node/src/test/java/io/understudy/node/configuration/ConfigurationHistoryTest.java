@@ -10,7 +10,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +37,7 @@ class ConfigurationHistoryTest {
     }
 
     private static List<String> lines(ConfigurationHistory history) {
-        return history.list(Locale.ENGLISH).stream()
-                .map(one -> one.version() + " " + one.summary())
-                .toList();
+        return history.list().stream().map(one -> one.version() + " " + one.summary()).toList();
     }
 
     @Test
@@ -75,7 +72,7 @@ class ConfigurationHistoryTest {
     void missingVersionIsRefusedAndItsChangesAreAttributedToNoUser() {
         ConfigurationHistory history =
                 new ConfigurationHistory(() -> List.of(FIRST, THIRD), List::of);
-        assertEquals(List.of("7.3 ", "7.1 Added group campus"), lines(history));
+        assertEquals(List.of("7.3 null", "7.1 Added group campus"), lines(history));
         assertEquals(
                 ErrorCode.NOT_FOUND,
                 assertThrows(RefusedException.class, () -> history.document("7.2")).code());

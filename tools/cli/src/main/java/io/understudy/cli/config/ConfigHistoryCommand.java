@@ -42,7 +42,7 @@ final class ConfigHistoryCommand extends RemoteCommand {
                             LocalTimes.show(entry.path("time").asText()),
                             entry.path("by").asText(),
                             entry.path("node").asText(),
-                            entry.path("summary").asText()));
+                            message(entry, "summary").orElse("")));
         }
         Table.print(console, rows);
     }

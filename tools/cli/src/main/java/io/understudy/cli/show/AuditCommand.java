@@ -5,6 +5,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.text.Columns;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class AuditCommand extends RemoteCommand {
             console.out().flush();
             return ExitCode.DONE;
         }
-        JsonNode page = client.get(query.toString());
+        JsonNode page = client.get(query + (node.json() ? "" : "&merge=true"));
         tell(page, () -> show(page));
         return ExitCode.DONE;
     }
@@ -74,14 +75,14 @@ public final class AuditCommand extends RemoteCommand {
         if (records.isEmpty()) {
             console.say("audit.none");
         }
-        records.forEach(one -> console.out().println(line(one)));
+        records.forEach(one -> console.out().println(Columns.printable(line(one))));
         if (!page.path("next").asText().isEmpty()) {
             console.say("audit.more", limit);
         }
         page.path("silent").forEach(member -> console.say("audit.silent", member.asText()));
     }
 
-    private static String line(JsonNode record) {
+    private String line(JsonNode record) {
         StringBuilder line =
                 new StringBuilder(LocalTimes.show(record.path("time").asText()))
                         .append("  ")
@@ -91,7 +92,7 @@ public final class AuditCommand extends RemoteCommand {
                         .append(", ")
                         .append(record.path("from").asText())
                         .append(")  ")
-                        .append(record.path("object").asText())
+                        .append(message(record, "action").orElse(record.path("object").asText()))
                         .append("  ")
                         .append(record.path("outcome").asText());
         if (record.path("times").asInt() > 1) {

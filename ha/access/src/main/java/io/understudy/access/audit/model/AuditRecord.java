@@ -1,6 +1,8 @@
 package io.understudy.access.audit.model;
 
 import io.understudy.core.config.address.WebhookUrl;
+import io.understudy.text.EnglishInJson;
+import io.understudy.text.Phrase;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
@@ -18,10 +20,12 @@ import java.util.Comparator;
  * @param object the request method and path
  * @param before old values of the changed fields, or empty; secrets appear as "changed"
  * @param after new values of the changed fields
- * @param outcome DONE, BEGUN if the event log has the result, or an error code
+ * @param outcome DONE, BEGUN if a later record has the result, FAILED, STOPPED or an error code
  * @param comment the reason that the user gave
  * @param times the number of occurrences; equal refusals are merged per minute
  * @param previous a hash prefix of the member's previous record, which reveals gaps
+ * @param action what was done to which object; not stored by earlier releases
+ * @param operation the same ID in a BEGUN record and in that of its result; otherwise null
  */
 public record AuditRecord(
         long number,
@@ -37,7 +41,9 @@ public record AuditRecord(
         String outcome,
         String comment,
         int times,
-        String previous) {
+        String previous,
+        @EnglishInJson Phrase action,
+        String operation) {
 
     /** Orders by time, member and number, descending. */
     public static final Comparator<AuditRecord> NEWEST_FIRST =
@@ -65,7 +71,30 @@ public record AuditRecord(
                 outcome,
                 comment,
                 times,
-                previous);
+                previous,
+                action,
+                operation);
+    }
+
+    /** Returns a copy with another action and comment, for display. */
+    public AuditRecord with(Phrase newAction, String newComment) {
+        return new AuditRecord(
+                number,
+                time,
+                member,
+                who,
+                how,
+                from,
+                permission,
+                object,
+                before,
+                after,
+                outcome,
+                newComment,
+                times,
+                previous,
+                newAction,
+                operation);
     }
 
     /** Returns when it happened. */

@@ -2,6 +2,7 @@ package io.understudy.access.audit.model;
 
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Search criteria for audit records. An empty criterion matches every record.
@@ -69,7 +70,9 @@ public record AuditSearch(
                 record.before(),
                 record.after(),
                 record.outcome(),
-                record.comment());
+                record.comment(),
+                Objects.toString(record.action(), ""),
+                Objects.toString(record.operation(), ""));
     }
 
     private static String lower(String text) {

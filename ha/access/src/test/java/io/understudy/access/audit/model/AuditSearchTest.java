@@ -24,7 +24,9 @@ class AuditSearchTest {
                 "DONE",
                 "patch day",
                 1,
-                "");
+                "",
+                null,
+                null);
     }
 
     private static AuditSearch search(String text, String after) {
