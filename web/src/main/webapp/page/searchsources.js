@@ -49,12 +49,14 @@ const builtInServices = () => cached("services");
 const instances = async () => (await cached("cluster")).groups.flatMap((/** @type {{ instances: Instance[] }} */ group) => group.instances);
 
 /**
- * Returns the hits that contain a text, shortest name first, which puts an exact match on top.
+ * Returns the hits with a text in their name, or else in their detail. The shortest name is the best match.
  * @param {string} text
  * @param {Hit[]} all
  */
 function matching(text, all) {
-  const hits = all.filter(({ name, detail = "" }) => `${name} ${detail}`.toLowerCase().includes(text.toLowerCase()));
+  const contains = (value = "") => value.toLowerCase().includes(text.toLowerCase());
+  const byName = all.filter(({ name }) => contains(name));
+  const hits = byName.length > 0 ? byName : all.filter(({ detail }) => contains(detail));
   return { hits: hits.sort((a, b) => a.name.length - b.name.length).slice(0, MAX_HITS), total: hits.length };
 }
 
@@ -147,7 +149,7 @@ export const SOURCES = [
   { title: "nav.found-instances", needs: "cluster.read", find: findInstances },
   { title: "services.title", needs: "cluster.read", find: findServices },
   { title: "nav.found-macs", needs: "aaa.read", part: "aaa", find: findMacAddress },
-  { title: "nav.found-users", needs: "aaa.read", part: "aaa", find: findRadiusUsers },
+  { title: "aaa.users", needs: "aaa.read", part: "aaa", find: findRadiusUsers },
   { title: "aaa.devices", needs: "aaa.read", part: "aaa", find: listed("aaa/devices", "aaa/devices.html",
     ({ name, address }) => ({ name, detail: address, href: query("aaa/devices.html", { find: address }) })) },
   { title: "nav.devices", needs: "devices.read", part: "devices", find: listed("devices", "devices/inventory.html",

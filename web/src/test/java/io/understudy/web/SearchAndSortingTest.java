@@ -283,7 +283,7 @@ class SearchAndSortingTest {
         "nms, instance, alpha",
         "desk, instance, desk",
         "xmpp, services, Presence (XMPP)",
-        "audit, audit, Audit"
+        "availability, availability, Availability"
     })
     void searchLeadsToTheObject(String text, String page, String shown) {
         search(text, "Results:");
@@ -299,7 +299,7 @@ class SearchAndSortingTest {
         browser.press(Key.DOWN);
         browser.until("document.activeElement.matches('#finder a')");
         browser.look("search");
-        browser.click("[data-key='nav.found-users'] a");
+        browser.click("[data-key='aaa.users'] a");
         browser.until(
                 "location.search === '?name=li' && document.querySelector('tbody')?.rows.length === 1");
     }

@@ -4,7 +4,10 @@ import io.understudy.web.text.Texts;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
@@ -17,7 +20,6 @@ import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
-import org.commonmark.renderer.text.TextContentRenderer;
 
 /**
  * Renders a Markdown file as a page with GitHub's heading anchors. The page has no script or inline
@@ -28,15 +30,11 @@ final class ManualPage {
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-    private static final TextContentRenderer TEXT = TextContentRenderer.builder().build();
     private static final HtmlRenderer HTML =
             HtmlRenderer.builder()
                     .extensions(EXTENSIONS)
                     .escapeHtml(true)
-                    .attributeProviderFactory(
-                            context ->
-                                    (node, tag, attributes) ->
-                                            allowKeyboardScrolling(tag, attributes))
+                    .attributeProviderFactory(context -> ManualPage::addAttributes)
                     .build();
 
     private static final String TEMPLATE =
@@ -69,15 +67,40 @@ final class ManualPage {
         String root = "../".repeat((int) path.chars().filter(c -> c == '/').count());
         Node document = PARSER.parse(markdown);
         document.accept(new Rewriter(URI.create(ManualPaths.sourceOf(path).orElseThrow()), root));
-        String title = HTML.render(new Text(TEXT.render(document.getFirstChild())));
+        String title = HTML.render(new Text(textOf(document.getFirstChild())));
         return TEMPLATE.formatted(
                 root, title, Texts.of(Texts.FIRST).get("nav.manual"), HTML.render(document));
     }
 
-    private static void allowKeyboardScrolling(String tag, Map<String, String> attributes) {
+    private static void addAttributes(Node node, String tag, Map<String, String> attributes) {
         if (tag.equals("table") || tag.equals("pre")) {
+            // Lets the keyboard scroll it sideways.
             attributes.put("tabindex", "0");
+        } else if (tag.equals("td")) {
+            // On a phone, each cell is shown below its heading.
+            attributes.put("data-label", textOf(headingOf(node)));
         }
+    }
+
+    private static Node headingOf(Node cell) {
+        Node table = cell.getParent().getParent().getParent();
+        Node heading = table.getFirstChild().getFirstChild().getFirstChild();
+        for (Node before = cell.getPrevious(); before != null; before = before.getPrevious()) {
+            heading = heading.getNext();
+        }
+        return heading;
+    }
+
+    private static String textOf(Node node) {
+        if (node instanceof Text text) {
+            return text.getLiteral();
+        }
+        if (node instanceof Code code) {
+            return code.getLiteral();
+        }
+        return Stream.iterate(node.getFirstChild(), Objects::nonNull, Node::getNext)
+                .map(ManualPage::textOf)
+                .collect(Collectors.joining());
     }
 
     /** Points links and images at the served files, and drops comments. */
@@ -121,11 +144,7 @@ final class ManualPage {
 
         /** Source code is not bundled, so a link to it becomes its text and its path. */
         private static void replaceWithPath(Link link, String path) {
-            boolean textIsPath =
-                    link.getFirstChild() instanceof Code code && path.contains(code.getLiteral())
-                            || link.getFirstChild() instanceof Text text
-                                    && path.startsWith(text.getLiteral());
-            if (textIsPath) {
+            if (path.contains(textOf(link))) {
                 link.insertBefore(new Code(path));
             } else {
                 while (link.getFirstChild() != null) {
