@@ -6,6 +6,8 @@ import { h } from "../page/dom.js";
 import { mark, small } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { cell, head } from "../page/parts.js";
+import { sortable } from "../page/sorting.js";
+import { sortBy } from "../page/sortkey.js";
 import { both, clock, t } from "../page/text.js";
 import { button } from "./sections.js";
 
@@ -60,8 +62,8 @@ function row(store, start, busy) {
   const { instance, name, kind, backedUp, gap, windows } = store;
   return h("tr", { "data-key": nameOf(store) },
     cell("clusterbackup.store", name.replace(/^files:/, ""), small(`${instance} · ${t(`clusterbackup.kind-${kind}`)}`)),
-    cell("clusterbackup.backed-up", backedUp ? mark("good", both(backedUp)) : [mark("warn", t("clusterbackup.not-covered")), h("p", {}, withCommands(gap))]),
-    cell("clusterbackup.windows", windows.length > 0 ? timeline(windows, start) : small(t("clusterbackup.no-window"))),
+    cell("clusterbackup.backed-up", backedUp ? sortBy(backedUp, mark("good", both(backedUp))) : [mark("warn", t("clusterbackup.not-covered")), h("p", {}, withCommands(gap))]),
+    cell("clusterbackup.windows", windows.length > 0 ? sortBy(windows[0].from, timeline(windows, start)) : small(t("clusterbackup.no-window"))),
     cell("clusterbackup.standby", contentCheck(store)),
     may("backup.manage") && cell("clusterbackup.actions", h("div", { class: "deeds" },
       isReplicated(store) && button("restore", "clusterbackup.recover-open", { class: "small", value: nameOf(store), disabled: busy || (!backedUp && windows.length === 0) }),
@@ -87,7 +89,7 @@ export function coverageCard(status, busy) {
   const columns = ["store", "backed-up", "windows", "standby", ...may("backup.manage") ? ["actions"] : []].map((name) => `clusterbackup.${name}`);
   return h("section", { class: "card coverage", "data-key": "coverage", "aria-label": t("clusterbackup.coverage") },
     h("h2", {}, t("clusterbackup.coverage")),
-    stores.length > 0 && h("table", {}, head(...columns), h("tbody", {}, stores.map((store) => row(store, start, busy)))),
+    stores.length > 0 && sortable(h("table", {}, head(...columns), h("tbody", {}, stores.map((store) => row(store, start, busy))))),
     h("p", { class: "proof" },
       offSite ? mark("good", t("clusterbackup.off-site-at", { target: offSite })) : mark("warn", t("clusterbackup.no-off-site")),
       drill(status),

@@ -4,6 +4,8 @@ import { commandBlock, withCommands } from "../page/command.js";
 import { h } from "../page/dom.js";
 import { may } from "../page/me.js";
 import { cell, head, sign } from "../page/parts.js";
+import { sortable } from "../page/sorting.js";
+import { sortBy } from "../page/sortkey.js";
 import { both, bytes, has, minute, t } from "../page/text.js";
 import { headline } from "./status.js";
 
@@ -62,9 +64,9 @@ export function runNote({ kind, state, node, archive, bytes: size, totalBytes, s
  */
 function row({ name, node, path, bytes: size, created, scheduled }, busy, downloading, restorable) {
   return h("tr", { "data-key": `${node}/${name}` },
-    cell("clusterbackup.created", both(created), h("small", {}, t(scheduled ? "clusterbackup.scheduled" : "clusterbackup.manual"))),
+    cell("clusterbackup.created", sortBy(created, both(created)), h("small", {}, t(scheduled ? "clusterbackup.scheduled" : "clusterbackup.manual"))),
     cell("clusterbackup.file", name, h("small", {}, `${node}: ${path.endsWith(name) ? path.slice(0, -name.length) : path}`)),
-    cell("clusterbackup.size", bytes(size)),
+    cell("clusterbackup.size", sortBy(size, bytes(size))),
     may("backup.manage") && cell("clusterbackup.actions", h("div", { class: "deeds" },
       button("download", downloading ? "clusterbackup.downloading" : "clusterbackup.download", { class: "small", value: name, disabled: downloading }),
       restorable && button("restore-archive", "clusterbackup.recover-open", { class: "small", value: name, disabled: busy }),
@@ -85,7 +87,7 @@ export function archiveCard({ archives, unreachable, offSite }, busy, downloads,
     warningLines(unreachable.map((node) => t("clusterbackup.unreachable", { node }))),
     h("p", { class: "label" }, offSite.length > 0 ? t("clusterbackup.off-site-count", { number: offSite.length, time: both(offSite[0].created) })
       : t(archives.length === 0 ? "clusterbackup.no-archives" : "clusterbackup.off-site")),
-    archives.length > 0 && h("table", {}, head(...columns), h("tbody", {}, archives.map((archive) => row(archive, busy, downloads.has(archive.name), restorable)))));
+    archives.length > 0 && sortable(h("table", {}, head(...columns), h("tbody", {}, archives.map((archive) => row(archive, busy, downloads.has(archive.name), restorable))))));
 }
 
 /**

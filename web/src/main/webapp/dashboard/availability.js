@@ -4,6 +4,8 @@ import { h, morph } from "../page/dom.js";
 import { save } from "../page/form.js";
 import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { ask } from "../page/node.js";
+import { sortable } from "../page/sorting.js";
+import { sortBy } from "../page/sortkey.js";
 import { message, number, t } from "../page/text.js";
 import { createChart } from "./chart.js";
 import { dateAndTime, formatTime, hint, state, table } from "./format.js";
@@ -51,7 +53,7 @@ function toolbar() {
 function verificationTable({ verifications }) {
   return verifications.length === 0 ? hint(t("availability.no-verifications"))
     : table(["dashboard.time", "availability.backup", "availability.node", "availability.result"], verifications.map((one) => [
-      dateAndTime(one.time), [h("div", {}, one.instance ?? t("dashboard.cluster-backup")), hint(one.backup)], one.node,
+      sortBy(one.time, dateAndTime(one.time)), [h("div", {}, one.instance ?? t("dashboard.cluster-backup")), hint(one.backup)], one.node,
       [one.passed ? state("good", t("availability.passed")) : state("alarm", t("availability.failed")), one.problem && hint(message(one))],
     ]));
 }
@@ -60,11 +62,11 @@ function verificationTable({ verifications }) {
 function sections(report) {
   /**
    * @param {string} name
-   * @param {unknown} content
+   * @param {HTMLElement} content
    * @param {number} omitted
    */
   const section = (name, content, omitted) => h("section", { id: `report-${name}`, class: "card dash-panel" },
-    h("h2", {}, t(`availability.${name}`)), content, omitted > 0 && hint(t("availability.omitted", { number: number(omitted) })));
+    h("h2", {}, t(`availability.${name}`)), omitted > 0 ? [content, hint(t("availability.omitted", { number: number(omitted) }))] : sortable(content));
   return [
     report.instances.length > 0 && section("instances", instanceTable(report), 0),
     report.services.length > 0 && section("services", serviceTable(report), 0),

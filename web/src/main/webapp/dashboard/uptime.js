@@ -1,6 +1,7 @@
 // The parts of an availability report, shared by the dashboard and the report's page.
 
 import { h } from "../page/dom.js";
+import { sortBy } from "../page/sortkey.js";
 import { number, t, word } from "../page/text.js";
 import { chartTable, dateAndTime, dayAndTime, hint, shortDate, span, state, table } from "./format.js";
 
@@ -109,7 +110,8 @@ export function downtimeChart(report) {
 const UPTIME_COLUMNS = ["availability.percent", "availability.up", "availability.down", "availability.unknown"];
 
 /** @param {Uptime} uptime */
-const uptimeCells = (uptime) => [percent(uptime), span(uptime.upMillis), span(uptime.downMillis), span(uptime.unknownMillis)];
+const uptimeCells = (uptime) => [sortBy(uptime.percent, percent(uptime)),
+  ...[uptime.upMillis, uptime.downMillis, uptime.unknownMillis].map((millis) => sortBy(millis, span(millis)))];
 
 /** @param {Report} report */
 export function downtimeTable(report) {
@@ -142,7 +144,7 @@ export function outageTable({ outages, total }) {
     return hint(t(total.percent === null ? "availability.no-records" : "availability.no-outages"));
   }
   return table(["availability.start", "dashboard.instance", "availability.duration", "availability.cause"], outages.map((one) => [
-    dateAndTime(one.from), [one.instance, one.services.length > 0 && hint(one.services.join(", "))],
-    [span(one.millis), one.to === null && h("div", {}, state("alarm", t("availability.ongoing")))], cause(one),
+    sortBy(one.from, dateAndTime(one.from)), [one.instance, one.services.length > 0 && hint(one.services.join(", "))],
+    [sortBy(one.millis, span(one.millis)), one.to === null && h("div", {}, state("alarm", t("availability.ongoing")))], cause(one),
   ]));
 }

@@ -5,6 +5,8 @@ import { h } from "./dom.js";
 import { badge, cell, head, sign } from "./parts.js";
 import { serviceButtons, serviceFigures } from "./servicecontrols.js";
 import { logPanel } from "./servicelog.js";
+import { sortable } from "./sorting.js";
+import { sortBy } from "./sortkey.js";
 import { bytes, duration, message, number, t, word } from "./text.js";
 
 const SERVICE = { RUNNING: "good", STARTING: "busy", STOPPED: "quiet" };
@@ -38,7 +40,7 @@ export function servicesCard({ log }, instance) {
 }
 
 function table(services, instance) {
-  return h("table", {},
+  return sortable(h("table", {},
     h("caption", {}, t("services.title")),
     head("services.name", "services.node", "services.condition", "services.use", "services.do"),
     h("tbody", {}, services.map((service) => h("tr", { "data-key": `${service.name}@${service.node}` },
@@ -49,12 +51,12 @@ function table(services, instance) {
         service.restarts > 0 && [" ", h("small", {}, t("services.restarts", { count: number(service.restarts) }))],
         service.problem && !service.byHand && h("p", { class: "problem" }, message(service)),
         service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", message(service, "lastEnding"))),
-      cell("services.use", h("small", {}, serviceFigures(service) || "–")),
-      cell("services.do", h("div", { class: "buttons" }, serviceButtons(service, instance)))))));
+      cell("services.use", sortBy(service.use?.cpuPercent, h("small", {}, serviceFigures(service) || "–"))),
+      cell("services.do", h("div", { class: "buttons" }, serviceButtons(service, instance))))))));
 }
 
 function databaseTable(databases) {
-  return h("table", {},
+  return sortable(h("table", {},
     h("caption", {}, t("databases.title")),
     head("databases.name", "services.node", "databases.role", "databases.lag"),
     h("tbody", {}, databases.map((database) => h("tr", { "data-key": `${database.name}@${database.node}` },
@@ -65,7 +67,7 @@ function databaseTable(databases) {
         database.role === "PRIMARY" && h("small", {}, word("replication", database.replication), ", ",
           t(database.standbyAttached ? "databases.attached" : "databases.detached")),
         database.problem && h("p", { class: "problem" }, message(database))),
-      cell("databases.lag", progress(database))))));
+      cell("databases.lag", sortBy(database.lagBytes, progress(database))))))));
 }
 
 function progress(database) {

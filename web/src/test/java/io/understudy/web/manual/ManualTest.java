@@ -53,6 +53,18 @@ class ManualTest {
     }
 
     @Test
+    void sectionsThatTheAlarmsPageLinksToExist() throws IOException {
+        List<String> links =
+                Pattern.compile("[\\w-]+\\.html#[\\w-]+")
+                        .matcher(Files.readString(WEBAPP.resolve("alarms/page.js")))
+                        .results()
+                        .map(link -> link.group())
+                        .toList();
+        assertFalse(links.isEmpty());
+        links.forEach(link -> assertTrue(exists(MANUAL.resolve(link)), link));
+    }
+
+    @Test
     void everyLinkAnchorAndImageResolves() throws IOException {
         List<String> all = new ArrayList<>(names(Path.of("../docs"), ".md"));
         all.addAll(List.of("index", "changelog"));
