@@ -275,6 +275,15 @@ window.addEventListener("beforeunload", (event) => {
   }
 });
 
+// The headline's button links here with the version to return to.
+function offerRollback() {
+  const version = new URLSearchParams(location.search).get("rollback");
+  if (model.base && /^\d+\.\d+$/.test(version) && may("configuration.change")) {
+    window.history.replaceState(null, "", location.pathname);
+    goBack(version);
+  }
+}
+
 function entered() {
   if (!may("configuration.read")) {
     // Whoever signs in now is not who was reading.
@@ -282,7 +291,7 @@ function entered() {
     model.problem = t("configuration.not-allowed");
     draw();
   } else if (model.base === null) {
-    takeUp(true);
+    takeUp(true).then(offerRollback);
   } else {
     check();
   }

@@ -28,7 +28,7 @@ export function serviceFigures({ mode, pid, use }) {
     memoryBytes != null && t("services.memory", { bytes: bytes(memoryBytes) }),
     usedPercent != null && t("services.used", { percent: number(usedPercent) }),
     latencyMillis != null && t("services.latency", { time: millis(latencyMillis) }),
-    mode && word("mode", mode),
+    mode && t("services.start-mode", { mode: word("mode", mode) }),
   ].filter(Boolean).join(" · ");
 }
 

@@ -1,6 +1,7 @@
 package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -417,8 +418,14 @@ class NightShiftIT {
                         … 上的服务 ticket-desk 以状态 1 退出。请查看其日志：understudy log play ticket-desk
                         li.wei 在此前 … 秒更改了配置（services[…]）。如果原因在此，请回滚：understudy config rollback …
                         """);
-        Advice.run(cluster, Layout.BETA, next);
+        Browser page = reader.page(cluster, Layout.BETA);
+        page.click(".banner a[href*=rollback]");
+        page.click("#ask[open] button.main");
         cluster.bringHome();
+        // Following the advice a second time must not bring the broken command back.
+        Advice.run(cluster, Layout.BETA, next);
+        assertFalse(
+                WokenReader.run(cluster, Layout.ALPHA, "config", "show").contains("TicketDisk"));
     }
 
     /** The others live, so for all that alpha can know one of them may serve. */

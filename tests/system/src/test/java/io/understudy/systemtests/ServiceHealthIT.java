@@ -127,7 +127,9 @@ class ServiceHealthIT {
 
         cluster.stop(hung);
 
+        Advice advice = Advice.await(cluster, Layout.BETA, "being restarted automatically");
         awaitReport(name, "ALARM", "does not respond");
+        assertTrue(advice.followOn(Layout.BETA).contains("Log of " + name + " on alpha"));
         Await.until("it is ended", LIMIT, () -> ProcessHandle.of(hung).isEmpty());
         Timing.recordSince("restart of a hung " + name, faultAt, AIM);
         awaitHealthy();
@@ -169,20 +171,35 @@ class ServiceHealthIT {
     @ParameterizedTest
     @ValueSource(strings = {"radius", "devices", "licences", "presence"})
     void wrongKeyIsReportedAndTheAdviceFixesIt(String name) throws IOException {
-        Path key = files.resolve(name + "-alpha.key");
+        boolean presence = name.equals("presence");
+        String wrong = presence ? Layout.BETA : Layout.ALPHA;
+        String right = Layout.other(wrong);
+        Path key = files.resolve(name + "-" + wrong + ".key");
         Files.writeString(key, "B" + KEY.substring(1));
+        Advice advice;
         try {
-            restart(name);
-
-            if (name.equals("presence")) {
-                awaitReport(name, "WARN", "its key file differs");
+            act("restart", name, wrong);
+            if (presence) {
+                awaitReport(name, "WARN", "key file differs");
             } else {
                 awaitReport(name, "ALARM", "does not decrypt the secrets");
+                assertFalse(WokenReader.run(cluster, right, "status").contains("Keep the key"));
             }
+            advice =
+                    Advice.await(
+                            cluster,
+                            right,
+                            presence
+                                    ? "Keep the key of alpha"
+                                    : "beta has the original key. Copy its key file to " + key);
         } finally {
-            Files.copy(files.resolve(name + "-beta.key"), key, StandardCopyOption.REPLACE_EXISTING);
-            restart(name);
+            Files.copy(
+                    files.resolve(name + "-" + right + ".key"),
+                    key,
+                    StandardCopyOption.REPLACE_EXISTING);
         }
+        advice.followOn(right);
+        Advice.awaitNoAlarm(cluster);
         awaitHealthy();
     }
 
@@ -419,39 +436,72 @@ class ServiceHealthIT {
 
     @Test
     @Tag("slow")
-    void portInUseOnTheStandbyIsReportedWithItsLog() throws IOException {
-        String radius = "instances/" + Layout.INSTANCE + "/services/radius/";
-        NodeApi beta = cluster.node(Layout.BETA);
-        NodeApi.Answer stopped = beta.part("POST", radius + "stop", "{}");
-        assertEquals(2, stopped.status() / 100, stopped::body);
+    void portInUseOnTheStandbyIsNamedAndTheAdviceFixesIt() {
+        act("stop", "radius", Layout.BETA);
         InetSocketAddress address =
                 new InetSocketAddress(cluster.layout().address(Layout.BETA), 24052);
+        Advice advice;
         try (DatagramSocket taken =
                 Await.value(
                         "RADIUS on beta releases its port",
                         LIMIT,
                         cluster::describe,
                         () -> bind(address))) {
-            beta.part("POST", radius + "start", "{}");
-
-            Headline headline = WokenReader.await(cluster, Layout.ALPHA, "service-failed");
-
-            assertEquals(Layout.BETA, headline.what().values().get("at"));
-            Await.until(
-                    "the headline names the cause",
-                    LIMIT,
-                    () -> headline().toString(),
-                    () -> headline().toString().contains("cannot open its port"));
-            Await.until(
-                    "the log on the failed node names the port",
-                    LIMIT,
-                    () ->
-                            WokenReader.run(cluster, Layout.ALPHA, "log", Layout.INSTANCE, "radius")
-                                    .contains("port " + taken.getLocalPort()));
-        } finally {
-            beta.part("POST", radius + "restart", "{}");
+            act("start", "radius", Layout.BETA);
+            advice = Advice.await(cluster, Layout.ALPHA, "uses the port on beta");
+            String why = advice.alarm().why().text();
+            assertTrue(why.contains("port " + taken.getLocalPort()), why);
+            Advice.await(cluster, Layout.BETA, advice.alarm().next().text());
         }
-        awaitHealthy();
+        advice.followOn(Layout.ALPHA);
+        Advice.awaitNoAlarm(cluster);
+    }
+
+    @Test
+    void radiusStoppedOnAlphaIsStartedByTheAdviceTypedOnBeta() {
+        act("stop", "radius", Layout.ALPHA);
+        Advice.await(cluster, Layout.BETA, "Start radius").followOn(Layout.BETA);
+        Advice.awaitNoAlarm(cluster);
+        Await.until(
+                "both nodes report its start mode and memory",
+                LIMIT,
+                () -> services().toString(),
+                () ->
+                        services().stream()
+                                        .filter(
+                                                one ->
+                                                        one.name().equals("radius")
+                                                                && "AUTOMATIC".equals(one.mode()))
+                                        .filter(
+                                                one ->
+                                                        one.use() != null
+                                                                && one.use().memoryBytes() > 0)
+                                        .count()
+                                == 2);
+    }
+
+    @Test
+    void afterTheAdvisedRollbackRadiusRestartsWithTheEarlierSettings() throws IOException {
+        cluster.apply(group("").replace("radius.properties", "missing.properties"));
+        try {
+            Advice.await(cluster, Layout.ALPHA, "undo the change");
+            act("restart", "radius", Layout.ALPHA);
+            Advice advice = Advice.await(cluster, Layout.BETA, "If that is the cause, roll back");
+            advice.followOn(Layout.BETA);
+            Advice.await(cluster, Layout.ALPHA, "restarting with the earlier settings");
+            advice.followOn(Layout.ALPHA);
+            Advice.awaitNoAlarm(cluster);
+        } finally {
+            cluster.apply(group(""));
+        }
+    }
+
+    /** Begins an action on one node's service by a command to the other node. */
+    private static void act(String action, String name, String node) {
+        String command =
+                "service %s %s %s --node %s --wait 0s"
+                        .formatted(action, Layout.INSTANCE, name, node);
+        WokenReader.run(cluster, Layout.other(node), command.split(" "));
     }
 
     private static Optional<DatagramSocket> bind(InetSocketAddress address) {

@@ -83,9 +83,18 @@ public final class Foreground {
     private static int exitStatus(IOException failure, Console console) {
         boolean bind =
                 failure instanceof BindException || failure.getCause() instanceof BindException;
-        return bind && console.environment().containsKey(HealthEndpoint.FILE_VARIABLE)
-                ? ServiceEnd.PORT_UNAVAILABLE
-                : ExitCode.FAILED;
+        String healthFile = console.environment().get(HealthEndpoint.FILE_VARIABLE);
+        if (!bind || healthFile == null) {
+            return ExitCode.FAILED;
+        }
+        try {
+            Files.writeString(
+                    Path.of(healthFile + ServiceEnd.PORT_ERROR_SUFFIX),
+                    String.valueOf(failure.getMessage()));
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+        return ServiceEnd.PORT_UNAVAILABLE;
     }
 
     private static Optional<HealthEndpoint> openHealthEndpoint(Console console) throws IOException {

@@ -8,8 +8,6 @@ import java.util.stream.Stream;
 /** The next step for those failures of a service whose cause is known. */
 public final class ServiceAdvice {
 
-    static final String WRONG_KEY = "heard.health-wrong-key";
-    static final String KEY_DIFFERS = "heard.health-key-differs";
     private static final int SIGKILL = 9;
 
     private ServiceAdvice() {}
@@ -17,14 +15,14 @@ public final class ServiceAdvice {
     /** Returns the key of the next step; empty if the situation's general advice applies. */
     static Optional<String> next(Observed o, WhatFailed failure) {
         Phrase problem = failure.text();
-        if (has(problem, WRONG_KEY)) {
+        if (wrongKeyFile(problem).isPresent()) {
             boolean original =
                     o.instance().services().stream()
                             .filter(s -> failure.service().equals(Optional.of(s.name())))
                             .anyMatch(s -> "RUNNING".equals(s.condition()));
             return Optional.of(original ? "next.copy-key" : "next.restore-key");
         }
-        if (has(problem, KEY_DIFFERS)) {
+        if (keysDiffer(problem)) {
             return Optional.of("next.align-keys");
         }
         if (lacksPort(problem)) {
@@ -38,8 +36,20 @@ public final class ServiceAdvice {
         return isHung(problem)
                 || lacksPort(problem)
                 || isStarting(problem)
-                || has(problem, WRONG_KEY, KEY_DIFFERS)
+                || wrongKeyFile(problem).isPresent()
+                || keysDiffer(problem)
                 || ServiceEnd.in(problem).flatMap(ServiceEnd::signal).equals(Optional.of(SIGKILL));
+    }
+
+    /** Returns the path of a key that decrypts nothing. The second code is of earlier releases. */
+    static Optional<Object> wrongKeyFile(Phrase problem) {
+        return problem.find("heard.health-bad-key")
+                .or(() -> problem.find("heard.health-wrong-key"))
+                .map(found -> found.values().get(0));
+    }
+
+    static boolean keysDiffer(Phrase problem) {
+        return has(problem, "heard.health-other-key", "heard.health-key-differs");
     }
 
     static boolean isStarting(Phrase problem) {
@@ -51,7 +61,7 @@ public final class ServiceAdvice {
     }
 
     private static boolean lacksPort(Phrase problem) {
-        return has(problem, "heard.health-port-unavailable");
+        return has(problem, "heard.health-port-in-use", "heard.health-port-unavailable");
     }
 
     private static boolean has(Phrase problem, String... keys) {

@@ -80,7 +80,7 @@ final class ServiceHealth {
 
     /** Advice to align the keys must never overwrite the only one that is known to work. */
     private static boolean hasTheWorkingKey(Observed o, Service s) {
-        return s.problem().find(ServiceAdvice.KEY_DIFFERS).isPresent()
+        return ServiceAdvice.keysDiffer(s.problem())
                 && !where(o, other -> other.name().equals(s.name()) && !is(other, "RUNNING"))
                         .isEmpty();
     }

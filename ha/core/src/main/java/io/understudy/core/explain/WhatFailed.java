@@ -119,8 +119,7 @@ record WhatFailed(Optional<String> service, String node, Phrase text) {
         service.ifPresent(name -> values.put("service", name));
         ServiceEnd.in(text)
                 .ifPresent(end -> values.put("status", end.signal().orElse(end.status())));
-        text.find(ServiceAdvice.WRONG_KEY)
-                .ifPresent(key -> values.put("file", key.values().get(0)));
+        ServiceAdvice.wrongKeyFile(text).ifPresent(file -> values.put("file", file));
         return values;
     }
 
@@ -129,10 +128,10 @@ record WhatFailed(Optional<String> service, String node, Phrase text) {
     }
 
     private String serviceKey() {
-        if (text.find(ServiceAdvice.WRONG_KEY).isPresent()) {
+        if (ServiceAdvice.wrongKeyFile(text).isPresent()) {
             return "why.wrong-key";
         }
-        if (text.find(ServiceAdvice.KEY_DIFFERS).isPresent()) {
+        if (ServiceAdvice.keysDiffer(text)) {
             return "why.keys-differ";
         }
         if (ServiceAdvice.isStarting(text)) {

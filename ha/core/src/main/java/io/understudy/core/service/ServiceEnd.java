@@ -14,6 +14,9 @@ public record ServiceEnd(Optional<String> service, int status) {
     /** The status with which a built-in service tells its node that it cannot open a port. */
     public static final int PORT_UNAVAILABLE = 98;
 
+    /** After the name of its health file, the file in which it leaves that error. */
+    public static final String PORT_ERROR_SUFFIX = ".port-error";
+
     private static final int SIGNALS = 128;
 
     /** Returns what a node says of a process that ended with {@code status}. */

@@ -168,7 +168,7 @@ final class BuiltInBody implements ServiceBody {
                 pair.atPeer(service.name())
                         .filter(peer -> own.isPresent() && peer.keyFingerprint() != null)
                         .filter(peer -> !own.get().equals(peer.keyFingerprint()));
-        return other.map(peer -> Phrase.of("heard.health-key-differs", peer.node()))
+        return other.map(peer -> Phrase.of("heard.health-other-key", peer.node()))
                 .or(() -> warning)
                 .map(text -> ProbeResult.of(Outcome.GOOD, text))
                 .orElse(ProbeResult.GOOD);
@@ -192,7 +192,7 @@ final class BuiltInBody implements ServiceBody {
                         : 0;
         return switch (status) {
             case OUT_OF_MEMORY -> Phrase.of("heard.health-out-of-memory");
-            case ServiceEnd.PORT_UNAVAILABLE -> Phrase.of("heard.health-port-unavailable");
+            case ServiceEnd.PORT_UNAVAILABLE -> PortFailure.describe(client.file());
             default -> ending;
         };
     }

@@ -25,6 +25,9 @@ public final class ServiceUses {
 
     private static final int REST_FACTOR = 1_000;
 
+    /** One slow look on a busy host must not freeze the figures for minutes. */
+    private static final Duration LONGEST_REST = Duration.ofSeconds(30);
+
     private static final System.Logger LOG = System.getLogger(ServiceUses.class.getName());
 
     private final Executor workers;
@@ -103,7 +106,7 @@ public final class ServiceUses {
     /** The more processes a host has the longer a look takes, and the less often it is made. */
     private synchronized void done() {
         looking = false;
-        rest = REST_FACTOR * (nanos.getAsLong() - lookedAt);
+        rest = Math.min(LONGEST_REST.toNanos(), REST_FACTOR * (nanos.getAsLong() - lookedAt));
     }
 
     private void look() {

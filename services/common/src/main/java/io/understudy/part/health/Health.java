@@ -39,7 +39,7 @@ public record Health(Status status, String problem, List<String> values) {
             return HEALTHY;
         }
         return unreadable == total
-                ? of(Status.BLOCKED, "heard.health-wrong-key", keyFile)
+                ? of(Status.BLOCKED, "heard.health-bad-key", keyFile)
                 : of(Status.DEGRADED, "heard.health-some-secrets", keyFile, unreadable);
     }
 

@@ -119,7 +119,7 @@ public final class LicenceService implements MonitoredService {
                         clock);
         keyFingerprint = components.keys().keyFileFingerprint();
         Health wrongKey =
-                Health.of(Health.Status.BLOCKED, "heard.health-wrong-key", settings.keyFile());
+                Health.of(Health.Status.BLOCKED, "heard.health-bad-key", settings.keyFile());
         health = () -> rounds.hasWrongKey() ? wrongKey : probe.check(ports::crowdedCount);
         databaseFault =
                 () -> rounds.fault().or(() -> lines.fault().filter(any -> active.getAsBoolean()));
