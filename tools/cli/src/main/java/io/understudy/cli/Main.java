@@ -102,7 +102,19 @@ public final class Main {
 
     /** Runs the command in this process; returns its exit code. */
     public static int run(String[] arguments, Console console) {
+        if (arguments.length == 1 && arguments[0].equals("status")) {
+            return plainStatus(console);
+        }
         return commandLine(arguments, console).execute(arguments);
+    }
+
+    /** The most frequent command line has nothing to parse, and picocli is slow to start. */
+    private static int plainStatus(Console console) {
+        try {
+            return new StatusCommand(console).call();
+        } catch (RuntimeException e) {
+            return failed(e, console);
+        }
     }
 
     static CommandLine commandLine(String[] arguments, Console console) {
@@ -133,6 +145,13 @@ public final class Main {
     /** Returns the commands whose name is {@code needed}. */
     private static CommandLine commands(Console console, Predicate<String> needed) {
         CommandTree tree = new CommandTree(new CommandLine(new Understudy()), console, needed);
+        tree.add("status", StatusCommand::new);
+        tree.add("alarms", AlarmsCommand::create);
+        tree.add("check", CheckCommand::new);
+        if (tree.root().getSubcommands().size() == 1) {
+            // One of these is being run. Even linking the references below would delay it.
+            return tree.root();
+        }
         tree.add("demo", DemoCommand::new);
         tree.add("demo-writer", DemoWriterCommand::new);
         tree.add("node", Main::nodeCommands);
@@ -147,9 +166,6 @@ public final class Main {
         tree.add("join", JoinCommand::new);
         tree.add("apply", ApplyCommand::new);
         tree.add("config", ConfigCommands::create);
-        tree.add("status", StatusCommand::new);
-        tree.add("alarms", AlarmsCommand::create);
-        tree.add("check", CheckCommand::new);
         tree.add("ha-info", c -> new InfoCommand(c, "ha-info", SavedInfos::ha));
         tree.add("server-info", c -> new InfoCommand(c, "server-info", SavedInfos::server));
         tree.add("authority", AuthorityCommand::new);
@@ -237,7 +253,7 @@ public final class Main {
         return e.getCommandLine().getCommandSpec().exitCodeOnInvalidInput();
     }
 
-    private static int failed(Exception e, Console console) throws Exception {
+    private static <E extends Exception> int failed(E e, Console console) throws E {
         if (e instanceof Failure failure) {
             console.show(failure);
             return failure.exitCode();

@@ -13,7 +13,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
 
     protected final Console console;
 
-    @Mixin protected NodeOptions node;
+    @Mixin protected NodeOptions node = new NodeOptions();
 
     protected RemoteCommand(Console console) {
         this.console = console;
