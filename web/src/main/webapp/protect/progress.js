@@ -3,7 +3,7 @@
 import { withCommands } from "../page/command.js";
 import { directoryLag } from "../page/directories.js";
 import { h } from "../page/dom.js";
-import { evidenceLines } from "../page/evidence.js";
+import { evidenceLines, isFailing } from "../page/evidence.js";
 import { linkTo } from "../page/headline.js";
 import { sign } from "../page/parts.js";
 import { message, said, t, word } from "../page/text.js";
@@ -38,7 +38,7 @@ export function progress({ name, home, backup, active, promotable, services, dat
   const values = { name, active: active ?? home, standby: active === backup ? home : backup };
   const running = Boolean(active) && services.every(({ node, condition }) => node !== active || condition === "RUNNING");
   const ready = running && promotable;
-  const failing = !running && (["failed-mode", "degraded"].includes(headline.situation) || services.some(({ condition }) => ["DOWN", "FAILED"].includes(condition)));
+  const failing = !running && (["failed-mode", "degraded"].includes(headline.situation) || services.some(isFailing));
   const tone = ready ? "good" : failing ? "alarm" : "busy";
   return [
     h("section", { class: `banner ${tone}`, "data-key": "result", role: "status" }, sign(tone),
