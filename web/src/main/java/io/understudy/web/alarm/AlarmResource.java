@@ -131,6 +131,7 @@ public class AlarmResource {
             throw Malformed.because(Phrase.of("alarms.long-comment", AlarmNote.MAX_COMMENT_LENGTH));
         }
         AlarmView alarm = find(id);
+        AuditNote.name(request, words(alarm.code(), alarm.instance(), alarm.object()));
         AuditNote.comment(request, line);
         AuditNote.change(
                 request,
