@@ -85,6 +85,7 @@ record CastingSubsystem(
         MembershipService membership =
                 context.resources().add(new MembershipService(nodeFile, quorums));
         membership.start();
+        context.checks().register("arbiter-subnets", Duration.ofSeconds(30), arbiters::faults);
         return new WitnessRequests(
                 membership,
                 new WitnessChanges(nodeFile, membership, quorums),

@@ -4,7 +4,9 @@ import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.text.PhrasedIOException;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Tests the arbiter of a node file from this host. */
 public final class ArbiterCheck {
@@ -13,6 +15,7 @@ public final class ArbiterCheck {
     /** Tests the arbiter of a pair whose other host is powered on. Blocks within a limit. */
     public static void run(NodeConfiguration node) throws PhrasedIOException {
         ArbiterSettings settings = node.arbiter().orElseThrow();
+        refuseSeparateSubnets(node);
         if (settings.kind() == Arbiter.GATEWAY || settings.gateway().isPresent()) {
             Gateway.find(settings.gateway(), node.address(), List.of(node.otherVoter().address()))
                     .test();
@@ -21,6 +24,20 @@ public final class ArbiterCheck {
             Share.of(node, 0).orElseThrow().check();
         } else if (settings.kind() == Arbiter.FENCE) {
             FenceFiles.agent(settings).requireOn();
+        }
+    }
+
+    private static void refuseSeparateSubnets(NodeConfiguration node) throws PhrasedIOException {
+        Optional<SeparateSubnets> found;
+        try {
+            found = SeparateSubnets.find(node);
+        } catch (IOException addressNotAssigned) {
+            // A replacement host may get its address later. The running node repeats this check.
+            return;
+        }
+        if (found.isPresent()) {
+            throw new PhrasedIOException(
+                    "arbiter.separate-subnets", found.get().own(), found.get().peer());
         }
     }
 }

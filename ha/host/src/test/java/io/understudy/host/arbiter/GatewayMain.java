@@ -1,6 +1,7 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.config.address.VirtualAddress;
+import io.understudy.core.config.node.NodeFile;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedReader;
@@ -33,6 +34,9 @@ final class GatewayMain {
     }
 
     private static Object answer(String own, String[] words) throws IOException {
+        if (words[0].equals("check")) {
+            return check(words[1], words[2], words[3]);
+        }
         Optional<String> configured = Optional.of(words[1]).filter(word -> !word.equals("default"));
         if (words[0].equals("test")) {
             Gateway gateway = Gateway.find(configured, own, List.of(own));
@@ -49,5 +53,27 @@ final class GatewayMain {
                 List.of(VirtualAddress.parse(words[2] + " dev eth0").orElseThrow()),
                 Set.of(Arrays.copyOfRange(words, 3, words.length)),
                 monitor.mac());
+    }
+
+    private static String check(String arbiter, String own, String peer) throws IOException {
+        ArbiterCheck.run(
+                NodeFile.read(
+                                Map.of(
+                                        "node.name",
+                                        "alpha",
+                                        "node.role",
+                                        "primary",
+                                        "node.address",
+                                        own,
+                                        "cluster.name",
+                                        "campus",
+                                        "cluster.secret-file",
+                                        "secret",
+                                        "cluster.members",
+                                        "alpha@" + own + ",beta@" + peer,
+                                        "cluster.casting-vote",
+                                        arbiter))
+                        .orThrow());
+        return "usable";
     }
 }

@@ -125,4 +125,26 @@ class GatewayTest {
         node.ip("link set eth0 down");
         assertEquals("heard.arbiter.gateway-no-echo", ask("test 192.0.2.254"));
     }
+
+    @Test
+    void gatewayArbiterIsRefusedOnlyAcrossSubnets() throws IOException {
+        node.ip("link set lo up");
+        node.ip("route add default via 192.0.2.254");
+        node.ip("address add 192.0.2.100/32 dev eth0");
+        node.ip("address add 2001:db8:1::1/128 dev eth0 nodad");
+        start();
+        String refused = "arbiter.separate-subnets";
+        assertEquals(refused, ask("check gateway 192.0.2.1 198.51.100.2"));
+        assertEquals(refused, ask("check gateway 2001:db8:1::1 2001:db8:2::2"));
+        expect("usable", "check operator 192.0.2.1 198.51.100.2");
+        expect("usable", "check gateway 192.0.2.1 192.0.2.2");
+        expect("usable", "check gateway 2001:db8:1::1 2001:db8:1::2");
+        expect("usable", "check gateway 127.1.0.1 127.2.0.2");
+
+        // After a restart of the network service, the virtual address comes first.
+        node.ip("address delete 192.0.2.1/24 dev eth0");
+        node.ip("address add 192.0.2.1/24 dev eth0");
+        node.ip("route replace default via 192.0.2.254");
+        expect("usable", "check gateway 192.0.2.1 192.0.2.2");
+    }
 }

@@ -2,6 +2,8 @@ package io.understudy.node.arbiter;
 
 import io.understudy.cluster.casting.Arbitration;
 import io.understudy.cluster.member.Peering;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.config.address.IpAddress;
@@ -12,8 +14,10 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.host.arbiter.GatewayMonitor;
+import io.understudy.host.arbiter.SeparateSubnets;
 import io.understudy.host.arbiter.Share;
 import io.understudy.node.address.HostInterfaces;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +74,19 @@ public final class Arbiters {
                                 .observed(other)
                                 .filter(facts -> facts.contact() == Contact.HEARD)
                                 .isPresent());
+    }
+
+    /** Returns a fault if the arbiter in force is unsafe on the nodes' network. */
+    public List<Fault> faults() throws IOException {
+        return SeparateSubnets.find(peering.node()).stream()
+                .map(
+                        nodes ->
+                                Fault.of(
+                                        "GATEWAY_ACROSS_SUBNETS",
+                                        Severity.WARNING,
+                                        nodes.own(),
+                                        nodes.peer()))
+                .toList();
     }
 
     /** Returns one virtual address of each instance whose addresses are not on this host. */
