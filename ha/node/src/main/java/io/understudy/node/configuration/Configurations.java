@@ -340,6 +340,7 @@ public final class Configurations {
             throw new InvalidConfigurationException(problems);
         }
         List<Sentence> notices = new ArrayList<>(FreezeNotices.of(found));
+        found.containers().forEach(container -> notices.add(notice(container)));
         servers.notices()
                 .forEach(
                         n ->
@@ -394,6 +395,18 @@ public final class Configurations {
                 .filter(w -> !found.notPermitted().contains(w.node()))
                 .forEach(w -> notices.add(notice(w)));
         return notices;
+    }
+
+    private static Sentence notice(HostChecks.UnguardedContainer container) {
+        return notice(
+                "CONTAINER_UNGUARDED",
+                Map.of(
+                        "instance",
+                        container.instance(),
+                        "service",
+                        container.service(),
+                        "engine",
+                        container.engine()));
     }
 
     private static Sentence notice(AddressChecks.WholeSeconds host) {

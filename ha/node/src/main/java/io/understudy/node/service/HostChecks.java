@@ -106,6 +106,43 @@ public record HostChecks(Children children, Path data) {
         }
     }
 
+    /** A service that starts a container which the guard cannot stop. */
+    public record UnguardedContainer(String instance, String service, String engine) {}
+
+    /** Returns the services of the active node whose containers would outlive the lease. */
+    List<UnguardedContainer> unguardedContainers(InstanceConfiguration instance) {
+        String name = instance.name().value();
+        List<UnguardedContainer> found = new ArrayList<>();
+        for (ServiceConfiguration service : instance.running(RunsOn.ACTIVE).services()) {
+            containerEngine(service)
+                    .ifPresent(
+                            engine ->
+                                    found.add(
+                                            new UnguardedContainer(name, service.name(), engine)));
+        }
+        return found;
+    }
+
+    private Optional<String> containerEngine(ServiceConfiguration service) {
+        return switch (service.kind()) {
+            case PROCESS -> ContainerCommands.engine(String.join(" ", service.start()));
+            case SYSTEMD -> ContainerCommands.engine(startCommands(service.runBy().orElseThrow()));
+            case OCF -> ContainerCommands.engineOfAgent(service.runBy().orElseThrow());
+            case PROBE, USERS -> Optional.empty();
+        };
+    }
+
+    private String startCommands(String unit) {
+        try {
+            return new Systemctl(children, data).startCommands(unit, LIMIT);
+        } catch (IOException reportedAsALack) {
+            return "";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "";
+        }
+    }
+
     /** A directory within the data directory is created at its first use. */
     private Optional<Phrase> check(DirectoryConfiguration directory) {
         if (!directory.path().startsWith("/")) {

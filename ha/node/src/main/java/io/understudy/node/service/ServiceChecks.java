@@ -11,6 +11,7 @@ import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.node.NodeName;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,8 +34,11 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     /** On the wire: group files. */
     record Asked(String groups) {}
 
-    /** On the wire; an older node names nothing that it cannot freeze. */
-    record Told(List<HostChecks.Lack> lacks, List<HostChecks.Unfreezable> unfreezable) {}
+    /** On the wire; an older node may send only {@code lacks}. */
+    record Told(
+            List<HostChecks.Lack> lacks,
+            List<HostChecks.Unfreezable> unfreezable,
+            List<HostChecks.UnguardedContainer> containers) {}
 
     /**
      * What was found.
@@ -45,6 +49,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     public record Findings(
             Map<NodeName, List<HostChecks.Lack>> lacks,
             Map<NodeName, List<HostChecks.Unfreezable>> unfreezable,
+            Set<HostChecks.UnguardedContainer> containers,
             Set<NodeName> notAsked) {}
 
     /** Answers for this host from now on. */
@@ -65,7 +70,8 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
                         .toList();
         return new Told(
                 here.stream().flatMap(i -> host.lacks(i).stream()).toList(),
-                here.stream().flatMap(i -> host.unfreezable(i).stream()).toList());
+                here.stream().flatMap(i -> host.unfreezable(i).stream()).toList(),
+                here.stream().flatMap(i -> host.unguardedContainers(i).stream()).toList());
     }
 
     /**
@@ -86,7 +92,11 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
             }
         }
         Findings found =
-                new Findings(new LinkedHashMap<>(), new LinkedHashMap<>(), new TreeSet<>());
+                new Findings(
+                        new LinkedHashMap<>(),
+                        new LinkedHashMap<>(),
+                        new LinkedHashSet<>(),
+                        new TreeSet<>());
         if (here) {
             add(found, self, own(groups));
         }
@@ -102,6 +112,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     private static void add(Findings found, NodeName node, Told told) {
         found.lacks().put(node, told.lacks());
         found.unfreezable().put(node, Objects.requireNonNullElse(told.unfreezable(), List.of()));
+        found.containers().addAll(Objects.requireNonNullElse(told.containers(), List.of()));
     }
 
     private static Set<NodeName> nodes(List<GroupConfiguration> groups) {

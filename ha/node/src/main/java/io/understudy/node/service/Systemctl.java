@@ -76,6 +76,13 @@ final class Systemctl {
         }
     }
 
+    /** Returns the unit's start commands, one a line, among other details. */
+    String startCommands(String unit, Duration limit) throws IOException, InterruptedException {
+        return run(List.of("show", "--property=ExecStart", unit), limit)
+                .output()
+                .replace("argv[]=", "");
+    }
+
     SystemdUnit show(String unit, Duration limit) throws IOException, InterruptedException {
         CommandResult result =
                 run(List.of("show", "--property=" + SystemdUnit.PROPERTIES, unit), limit);

@@ -150,4 +150,26 @@ class ServiceChecksTest {
         assertEquals(Map.of(ALPHA, List.of()), found.lacks());
         assertEquals(Set.of(BETA), found.notAsked());
     }
+
+    @Test
+    void containerIsReportedOnceUnlessItIsMeantToRunOnBothNodes() throws IOException {
+        ServiceChecks alpha = member(ALPHA);
+        member(BETA);
+        String file =
+                """
+                group: campus
+                nodes: [alpha, beta]
+                instances:
+                  - name: nms
+                    services:
+                      - { name: logs, kind: process, start: [./docker, run, logs], runs: both }
+                      - { name: web, kind: process, start: [./docker, run, web] }
+                """;
+        ServiceChecks.Findings found =
+                alpha.check(YamlDocument.groups(file, ValidationContext.unknown()).orThrow());
+        assertEquals(Set.of(), found.notAsked());
+        assertEquals(
+                Set.of(new HostChecks.UnguardedContainer("nms", "web", "docker")),
+                found.containers());
+    }
 }

@@ -177,6 +177,14 @@ class SystemdServiceTest {
     }
 
     @Test
+    void containerEngineIsFoundInTheStartCommand() throws Exception {
+        say("more", "ExecStart={ path=docker ; argv[]=docker start -a web ; ignore_errors=no }");
+        assertEquals(
+                Optional.of("docker"),
+                ContainerCommands.engine(systemctl().startCommands("web.service", LIMIT)));
+    }
+
+    @Test
     void startsLooksAtAndStopsAUnit() throws Exception {
         SystemdBody body = body();
         body.start(ONE);
