@@ -75,7 +75,7 @@ cases:
   - { shows: an address whose rest the comma has cut off, from: '"10.77.0.100/24 dev eth0"', to: "10.77.0.100/24 dev eth0 on alpha, ens192 on beta", fields: ["instances[0].addresses[1]"] }
   - { shows: a prefix that is too long, from: "/24 dev", to: "/33 dev", fields: ["instances[0].addresses[0]"] }
   - { shows: a node's own address, from: "10.77.0.100/24", to: "10.77.0.2/24", fields: ["instances[0].addresses[0]"] }
-  - { shows: an address of another subnet, from: "10.77.0.100/24", to: "10.78.0.100/24", fields: ["instances[0].addresses[0]", "instances[0].addresses[0]"] }
+  - { shows: a loopback address for real hosts, from: "10.77.0.100/24", to: "127.0.0.100/24", fields: ["instances[0].addresses[0]", "instances[0].addresses[0]"] }
   - { shows: the subnet's broadcast address, from: "10.77.0.100/24", to: "10.77.0.255/24", fields: ["instances[0].addresses[0]"] }
   - { shows: the subnet's own address, from: "10.77.0.100/24", to: "10.77.0.0/24", fields: ["instances[0].addresses[0]"] }
   - { shows: the same address twice, from: "fd00::100/64", to: "10.77.0.100/24", fields: ["instances[0].addresses[1]"] }

@@ -3,6 +3,7 @@ package io.understudy.core.address;
 import io.understudy.core.node.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -41,15 +42,13 @@ public record Confirmation(
      * Judges. One that finds the address elsewhere outweighs others that find it here: for that one
      * and those behind it, it is not reached.
      *
-     * @param own the hardware address of the interface that carries it
+     * @param own whether a MAC address belongs to this host
      * @param seen in the order in which members are preferred
      */
-    public static Confirmation of(String own, List<Seen> seen) {
+    public static Confirmation of(Predicate<String> own, List<Seen> seen) {
         List<Seen> able = seen.stream().filter(s -> s.cannot().isEmpty()).toList();
         Optional<Seen> wrong =
-                able.stream()
-                        .filter(s -> s.mac().filter(m -> !m.equals(own)).isPresent())
-                        .findFirst();
+                able.stream().filter(s -> s.mac().filter(own.negate()).isPresent()).findFirst();
         if (wrong.isPresent()) {
             return found(Verdict.ELSEWHERE, wrong.get());
         }

@@ -7,6 +7,7 @@ import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -120,12 +121,24 @@ public final class HostRules {
                     Phrase.of("no-subnet-of-interface", device.name(), list(family)),
                     Phrase.of("choose-in-subnet"));
         }
+        if (around.stream().allMatch(o -> isReserved(address.address(), o.prefix()))) {
+            return lack(
+                    Kind.RESERVED,
+                    Phrase.of("address.reserved", list(around)),
+                    Phrase.of("choose-free-address"));
+        }
         return around.stream().allMatch(o -> o.prefix() > address.prefix())
                 ? lack(
                         Kind.WIDER_PREFIX,
                         Phrase.of("wider-prefix", list(family)),
                         Phrase.of("write-prefix"))
                 : Optional.empty();
+    }
+
+    private static boolean isReserved(IpAddress address, int prefix) {
+        return new ConfiguredAddress(address, prefix, Optional.empty(), Map.of())
+                .whyNoHost()
+                .isPresent();
     }
 
     private static Phrase list(List<Own> addresses) {
@@ -147,6 +160,8 @@ public final class HostRules {
         OWN,
         /** The interface has no address of the same subnet. */
         OTHER_SUBNET,
+        /** It is the network or broadcast address of the interface's subnet. */
+        RESERVED,
         /** Hosts of the subnet would be taken for others' or the other way round. */
         WIDER_PREFIX
     }

@@ -30,7 +30,7 @@ class ArrivalTest {
     }
 
     private static Confirmation judged(Seen... seen) {
-        return Confirmation.of(OURS, List.of(seen));
+        return Confirmation.of(OURS::equals, List.of(seen));
     }
 
     @Test

@@ -162,4 +162,10 @@ class HostRulesTest {
                         Timer.RENEW_EVERY, Duration.ofMillis(renewEvery));
         return AddressArithmetic.longerLease(Timers.FAST.with(changes));
     }
+
+    @Test
+    void hostPrefixDoesNotHideTheBroadcastAddressOfASecondNetwork() {
+        assertEquals(Optional.empty(), lack("10.88.0.126/32"));
+        assertEquals(Optional.of(Kind.RESERVED), lack("10.88.0.127/32"));
+    }
 }

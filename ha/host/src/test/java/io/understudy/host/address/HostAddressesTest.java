@@ -1,5 +1,6 @@
 package io.understudy.host.address;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -116,6 +117,31 @@ class HostAddressesTest {
                     () -> says(heard, "rival " + address + " \\d+ v0 " + other + " false "));
         }
         assertTrue(shows(V4) && shows(V6), "kept: the lease has settled whose they are");
+    }
+
+    @Test
+    void addressesOnTwoNetworksAreAnnouncedOnTheirOwnAndExpireTogether() throws Exception {
+        String other = "10.99.6.100";
+        ip("-n", here, "link", "add", "w0", "type", "veth", "peer", "name", "w1", "netns", there);
+        for (String[] end : new String[][] {{here, "w0", "1"}, {there, "w1", "2"}}) {
+            ip("-n", end[0], "address", "add", "10.99.6." + end[2] + "/24", "dev", end[1]);
+            ip("-n", end[0], "link", "set", end[1], "up");
+        }
+        in(there, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/conf/w1/arp_accept");
+        String firstMac = macOf();
+        String otherMac = in(here, "cat", "/sys/class/net/w0/address").strip();
+
+        keeper = start(V4 + "/24 dev v0", other + "/24 dev w0");
+        await("the first is announced", () -> neighbour(V4, "v1").contains(firstMac));
+        await("the other is announced", () -> neighbour(other, "w1").contains(otherMac));
+        assertEquals("", neighbour(V4, "w1") + neighbour(other, "v1"));
+
+        signal("STOP");
+        await("both have expired", () -> !quietly("ip", "-n", here, "address").contains(".100/"));
+    }
+
+    private String neighbour(String address, String device) {
+        return quietly("ip", "-n", there, "neigh", "show", address, "dev", device);
     }
 
     private static boolean says(Path words, String line) {

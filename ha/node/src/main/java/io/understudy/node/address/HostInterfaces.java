@@ -7,6 +7,7 @@ import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.node.NodeName;
+import io.understudy.host.arbiter.AddressProbe;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -48,6 +49,16 @@ public final class HostInterfaces {
                 .flatMap(device -> device.own().stream())
                 .map(Own::address)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns whether an interface of this host has a MAC address, lower case with colons. */
+    public static boolean hasMac(String mac) {
+        try {
+            return AddressProbe.ownMacs().contains(mac);
+        } catch (SocketException e) {
+            LOG.log(System.Logger.Level.WARNING, "this host's interfaces cannot be read", e);
+            return false;
+        }
     }
 
     private static HostInterface of(NetworkInterface device) {

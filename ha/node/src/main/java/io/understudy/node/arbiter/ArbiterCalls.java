@@ -1,6 +1,8 @@
 package io.understudy.node.arbiter;
 
 import io.understudy.cluster.member.Peering;
+import io.understudy.cluster.neighbour.MemberLinks;
+import io.understudy.cluster.neighbour.MemberLinks.Macs;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
@@ -17,16 +19,13 @@ import java.util.function.Supplier;
 
 /** The calls between the arbiters of the two nodes. */
 final class ArbiterCalls implements ArbiterPeer {
-    private static final PeerEndpoint<Void, Macs> MACS =
-            PeerEndpoint.call("/arbiter/macs", Void.class, Macs.class);
+
     private static final PeerEndpoint<Race, Owner> RACE =
             PeerEndpoint.call("/arbiter/race", Race.class, Owner.class);
     private static final Duration RACE_LIMIT = Duration.ofSeconds(7);
 
     private final PeerClient client;
     private final NodeName peer;
-
-    record Macs(Set<String> macs) {}
 
     record Race(String id) {}
 
@@ -39,7 +38,7 @@ final class ArbiterCalls implements ArbiterPeer {
 
     /** Answers the other node's calls. */
     static void serve(PeerServer server, Supplier<Optional<Share>> share) {
-        server.handle(MACS, request -> new Macs(AddressProbe.ownMacs()));
+        server.handle(MemberLinks.MACS, request -> new Macs(AddressProbe.ownMacs()));
         server.handle(
                 RACE,
                 request -> {
@@ -57,7 +56,7 @@ final class ArbiterCalls implements ArbiterPeer {
 
     @Override
     public Optional<Set<String>> macs() {
-        return client.tryAsk(peer, MACS, null, Peering.CALL_LIMIT).map(Macs::macs);
+        return client.tryAsk(peer, MemberLinks.MACS, null, Peering.CALL_LIMIT).map(Macs::macs);
     }
 
     @Override

@@ -6,9 +6,11 @@ import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.casting.ArbiterAnswer;
+import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.config.group.GroupConfiguration;
+import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
@@ -19,7 +21,10 @@ import io.understudy.host.arbiter.Share;
 import io.understudy.node.address.HostInterfaces;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -89,15 +94,24 @@ public final class Arbiters {
                 .toList();
     }
 
-    /** Returns one virtual address of each instance whose addresses are not on this host. */
+    /** Returns one virtual address per interface of each instance that is not on this host. */
     private List<VirtualAddress> addressesElsewhere(NodeName self) {
         Set<IpAddress> own = HostInterfaces.ownAddresses();
         return groups.get().stream()
                 .flatMap(group -> group.instances().stream())
-                .flatMap(instance -> instance.virtualAddresses().stream().limit(1))
+                .flatMap(instance -> onePerInterface(self, instance).stream())
                 .filter(address -> !own.contains(address.address()))
                 .limit(MOST_PROBED)
-                .flatMap(address -> HostInterfaces.place(self, address).stream())
                 .toList();
+    }
+
+    private static Collection<VirtualAddress> onePerInterface(
+            NodeName self, InstanceConfiguration instance) {
+        Map<String, VirtualAddress> first = new LinkedHashMap<>();
+        for (ConfiguredAddress address : instance.virtualAddresses()) {
+            HostInterfaces.place(self, address)
+                    .ifPresent(placed -> first.putIfAbsent(placed.device(), placed));
+        }
+        return first.values();
     }
 }

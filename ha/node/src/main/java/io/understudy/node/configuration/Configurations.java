@@ -243,7 +243,11 @@ public final class Configurations {
         List<String> differences = differences(before, after);
         // A pair that is taken apart needs nothing new of a host.
         boolean more = wanted.nodes().size() > seen.nodes().size();
-        List<Sentence> notices = more ? hostNotices(read) : List.of();
+        List<Sentence> notices = new ArrayList<>();
+        if (more) {
+            notices.addAll(hostNotices(read));
+            notices.addAll(addressNotices(read, before));
+        }
         return put(current, after, differences, notices, by);
     }
 
@@ -380,7 +384,7 @@ public final class Configurations {
     private List<Sentence> addressNotices(
             List<GroupConfiguration> groups, List<GroupConfiguration> before)
             throws InvalidConfigurationException {
-        AddressChecks.Findings found = addresses.check(groups, before);
+        AddressChecks.Findings found = addresses.check(groups, surroundings(before));
         if (!found.lacks().isEmpty()) {
             throw new InvalidConfigurationException(
                     found.lacks().stream()

@@ -25,6 +25,7 @@ import io.understudy.host.thread.CommonBeat;
 import io.understudy.node.address.AddressFaults;
 import io.understudy.node.address.ByHand;
 import io.understudy.node.address.HostFitness;
+import io.understudy.node.address.HostInterfaces;
 import io.understudy.node.address.VirtualAddresses;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.InstanceParts;
@@ -44,6 +45,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Looks after the addresses of the instances here: whether they could come, and whether those that
@@ -146,9 +148,19 @@ public final class AddressWatch {
                     VirtualAddresses of = loop.parts().addresses();
                     fitness(name, loop.parts());
                     ports(name, loop.parts());
+                    refreshPeerMacs(loop);
                     rivals(name, of);
                     of.here().forEach((address, arrival) -> reach(name, of, address, arrival));
                 });
+    }
+
+    private void refreshPeerMacs(InstanceLoop loop) {
+        if (!loop.settings().alone() && !loop.parts().instance().addresses().isEmpty()) {
+            heartbeat
+                    .observed(loop.settings().peer())
+                    .filter(peer -> peer.contact() == Contact.HEARD)
+                    .ifPresent(peer -> neighbours.refresh(client, peer.name(), now()));
+        }
     }
 
     private static boolean isReached(InstanceLoop loop) {
@@ -222,6 +234,8 @@ public final class AddressWatch {
             found(instance, of, address, arrival, unknown);
             return;
         }
+        // Where two networks share a switch, Linux answers ARP on either interface.
+        Predicate<String> own = seen -> seen.equals(mac.get()) || HostInterfaces.hasMac(seen);
         List<CompletableFuture<Seen>> asked = new ArrayList<>();
         for (NodeName member : members(instance)) {
             asked.add(Neighbours.ask(client, member, address.address()).toCompletableFuture());
@@ -230,7 +244,7 @@ public final class AddressWatch {
                 .thenRunAsync(
                         () -> {
                             List<Seen> seen = asked.stream().map(CompletableFuture::join).toList();
-                            found(instance, of, address, arrival, Confirmation.of(mac.get(), seen));
+                            found(instance, of, address, arrival, Confirmation.of(own, seen));
                         },
                         workers);
     }

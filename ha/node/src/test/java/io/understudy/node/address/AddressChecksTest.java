@@ -1,10 +1,13 @@
 package io.understudy.node.address;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cluster.document.YamlDocument;
+import io.understudy.cluster.neighbour.MemberLinks;
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.address.IpAddress;
@@ -14,6 +17,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.time.Moment;
 import io.understudy.text.Messages;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,12 +42,16 @@ class AddressChecksTest {
     private static final NodeName ALPHA = NodeName.of("alpha");
     private static final NodeName BETA = NodeName.of("beta");
 
+    private static final String OTHER_NETWORK = "127.63.0.100/24";
+
     @TempDir private Path directory;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private Secret secret;
     private int port;
     private PeerClient client;
     private AddressChecks alpha;
+    private PeerServer beta;
+    private NodeConfiguration betaFile;
 
     @BeforeEach
     void start() throws IOException {
@@ -54,6 +63,8 @@ class AddressChecksTest {
         }
         member(BETA);
         alpha = member(ALPHA);
+        // On a busy host, the first TLS handshake takes longer than a check waits.
+        await().until(() -> check("127.62.9.100/8").notAsked().isEmpty());
     }
 
     @AfterEach
@@ -90,6 +101,10 @@ class AddressChecksTest {
                         .orElseThrow();
         PeerServer server = new PeerServer(node, secret, "");
         open.push(server);
+        if (!first) {
+            beta = server;
+            betaFile = node;
+        }
         client = new PeerClient(node, secret, "");
         open.push(client);
         AddressChecks checks = new AddressChecks(name, server, client, () -> name.equals(BETA));
@@ -102,20 +117,22 @@ class AddressChecksTest {
     }
 
     private AddressChecks.Findings check(String address, String timers) {
-        List<GroupConfiguration> groups =
-                YamlDocument.groups(
-                                """
+        return alpha.check(groups(address, timers), ValidationContext.of(client.node(), List.of()));
+    }
+
+    private static List<GroupConfiguration> groups(String address, String timers) {
+        return YamlDocument.groups(
+                        """
                                 group: campus
                                 nodes: [alpha, beta]
                                 timers: %s
                                 instances:
                                   - { name: nms, addresses: ["%s"] }
                                 """
-                                        .formatted(timers, address),
-                                ValidationContext.unknown())
-                        .value()
-                        .orElseThrow();
-        return alpha.check(groups, List.of());
+                                .formatted(timers, address),
+                        ValidationContext.unknown())
+                .value()
+                .orElseThrow();
     }
 
     @Test
@@ -158,5 +175,52 @@ class AddressChecksTest {
         return AddressChecks.place(client, BETA, IpAddress.parse(address).orElseThrow())
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
+    }
+
+    private List<String> nextSteps(String address) {
+        return check(address).lacks().stream().map(lack -> lack.mend().toString()).toList();
+    }
+
+    @Test
+    void newAddressOnAnotherNetworkNeedsBothNodesOnline() throws Exception {
+        assertEquals(List.of(), nextSteps(OTHER_NETWORK));
+        beta.close();
+        assertEquals(List.of("add the address when beta is online"), nextSteps(OTHER_NETWORK));
+        assertEquals(List.of(), nextSteps("127.62.9.100/24"));
+        List<GroupConfiguration> inForce = groups(OTHER_NETWORK, "fast");
+        assertEquals(
+                List.of(),
+                alpha.check(inForce, ValidationContext.of(client.node(), inForce)).lacks());
+    }
+
+    record OlderAnswer(boolean permitted, List<AddressChecks.Card> interfaces) {}
+
+    @Test
+    void addressOnAnotherNetworkIsRefusedWhileANodeRunsAnOlderRelease() throws Exception {
+        beta.close();
+        try (PeerServer older = new PeerServer(betaFile, secret, "")) {
+            AddressChecks.Card loopback = new AddressChecks.Card("lo", List.of("127.0.0.1/8"));
+            older.handle(
+                    PeerEndpoint.call("/address/interfaces", Void.class, OlderAnswer.class),
+                    request -> new OlderAnswer(true, List.of(loopback)));
+            older.start();
+            await().until(() -> nextSteps(OTHER_NETWORK), List.of("upgrade beta first")::equals);
+            assertEquals(List.of(), nextSteps("127.62.9.100/24"));
+        }
+    }
+
+    @Test
+    void failedPeerIsRecognisedByTheMacOfAnotherNetwork() throws Exception {
+        String mac = "02:00:00:00:01:02";
+        beta.handle(MemberLinks.MACS, request -> new MemberLinks.Macs(Set.of(mac)));
+        MemberLinks links = new MemberLinks(client.node());
+        await().until(
+                        () -> {
+                            links.refresh(client, BETA, new Moment(System.nanoTime()));
+                            return links.memberAt(mac).isPresent();
+                        });
+        beta.close();
+        assertEquals(Optional.of(BETA), links.memberAt(mac));
+        assertEquals(Optional.empty(), links.memberAt("02:00:00:00:01:03"));
     }
 }

@@ -30,6 +30,8 @@ class DirectLinkIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
+    private static final String SECOND_ADDRESS = Wires.DIRECT_NETWORK + ".100/24";
+
     /** How long a cut lasts. */
     private static final Duration CUT = Duration.ofSeconds(6);
 
@@ -157,5 +159,62 @@ class DirectLinkIT {
         LabTrial trial = LabTrial.of(LabFault.CUT_MAIN_BETWEEN, lab, false);
         System.out.println(trial);
         trial.assertSafe();
+    }
+
+    /**
+     * The witness is not on the second network, and the failed host's kernel still answers there.
+     */
+    @Test
+    @Order(5)
+    void addressOnASecondNetworkFailsOverWithoutAnAlarm(Lab lab) throws IOException {
+        lab.asClient(
+                () -> {
+                    failOverOnTwoNetworks(lab);
+                    return null;
+                });
+    }
+
+    private static void failOverOnTwoNetworks(Lab lab) throws IOException {
+        Cluster cluster = lab.cluster();
+        String active = cluster.active();
+        String standby = Layout.other(active);
+        cluster.awaitWhole(active);
+        String original = lab.group("delay: 5s, restarts: 3");
+        String group = original.replace("addresses: [", "addresses: [\"" + SECOND_ADDRESS + "\", ");
+        String refusal =
+                cluster.node(active).apply(group.replace(SECOND_ADDRESS, "10.79.0.100/24")).body();
+        assertTrue(refusal.contains("is not in any subnet of that host"), refusal);
+        cluster.apply(group);
+        awaitSecondAddress(cluster, active, "CONFIRMED");
+        cluster.awaitWhole(active);
+        long unheard = told(cluster, "ADDRESS_UNHEARD");
+
+        lab.killAll(active);
+        cluster.awaitServing(standby, Cluster.SETTLE);
+        awaitSecondAddress(cluster, standby, "UNKNOWN");
+        lab.restorePower(active);
+        awaitSecondAddress(cluster, standby, "CONFIRMED");
+
+        assertEquals(
+                List.of(),
+                cluster.status(standby).orElseThrow().alarms().stream()
+                        .filter(alarm -> SECOND_ADDRESS.equals(alarm.object() + "/24"))
+                        .toList());
+        cluster.awaitWhole(standby);
+        assertEquals(unheard, told(cluster, "ADDRESS_UNHEARD"));
+        cluster.apply(original);
+    }
+
+    private static void awaitSecondAddress(Cluster cluster, String node, String verdict) {
+        String address = SECOND_ADDRESS + " dev " + Wires.DIRECT;
+        Await.until(
+                address + " is " + verdict + " on " + node,
+                Cluster.SETTLE,
+                cluster::describe,
+                () ->
+                        seen(cluster, node).addressStates().stream()
+                                .filter(state -> state.address().equals(address))
+                                .filter(state -> state.node().equals(node))
+                                .anyMatch(state -> state.reached().equals(verdict)));
     }
 }

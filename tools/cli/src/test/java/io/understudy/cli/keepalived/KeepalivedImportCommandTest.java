@@ -339,6 +339,32 @@ class KeepalivedImportCommandTest {
     }
 
     @Test
+    void syncGroupOnTwoNetworksBecomesOneInstance() throws IOException {
+        String text =
+                """
+                vrrp_sync_group G {
+                  group {
+                    A
+                    B
+                  }
+                }
+                vrrp_instance A {
+                  interface eth0
+                  virtual_ipaddress { 10.77.0.100/24 }
+                }
+                vrrp_instance B {
+                  interface eth1
+                  virtual_ipaddress { 192.0.2.100/24 }
+                }
+                """;
+
+        assertEquals(
+                List.of("10.77.0.100/24 dev eth0", "192.0.2.100/24 dev eth1"),
+                convert(text).instances().get(0).addresses());
+        assertListed(Reason.SUBNETS, "192.0.2.100/24");
+    }
+
+    @Test
     void everyReasonHasItsTexts() {
         CommandTexts texts = CommandTexts.of(Locale.ROOT);
         for (Reason reason : Reason.values()) {

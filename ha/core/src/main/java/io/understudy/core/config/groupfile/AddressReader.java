@@ -68,13 +68,19 @@ record AddressReader(List<NodeName> nodes, ValidationContext context) {
         }
         for (NodeName node : nodes) {
             Optional<IpAddress> own = context.addressOf(node);
-            if (own.filter(o -> o.isV6() == virtual.address().isV6()).isPresent()
-                    && !own.get().sharesPrefix(virtual.address(), virtual.prefix())) {
+            // Other networks are checked against the hosts' interfaces. Every host has loopback,
+            // though, and nodes on loopback must stay off their host's real networks.
+            if (context.isOutsideSubnet(node, virtual)
+                    && (isLoopback(own.orElseThrow()) || isLoopback(virtual.address()))) {
                 section.report(
                         key,
                         Phrase.of("not-in-subnet", virtual, node, own.get()),
                         Phrase.of("choose-in-subnet-with-prefix"));
             }
         }
+    }
+
+    private static boolean isLoopback(IpAddress address) {
+        return !address.isV6() && address.bytes()[0] == 127;
     }
 }

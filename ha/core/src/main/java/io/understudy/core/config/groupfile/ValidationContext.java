@@ -1,5 +1,6 @@
 package io.understudy.core.config.groupfile;
 
+import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
@@ -59,6 +60,14 @@ public record ValidationContext(
         Set<NodeName> all = new HashSet<>(witnesses);
         all.addAll(names);
         return new ValidationContext(members, all, reservedPorts, existing);
+    }
+
+    /** Returns whether a node's own address is of the same family, but in another subnet. */
+    public boolean isOutsideSubnet(NodeName node, ConfiguredAddress virtual) {
+        return addressOf(node)
+                .filter(own -> own.isV6() == virtual.address().isV6())
+                .filter(own -> !own.sharesPrefix(virtual.address(), virtual.prefix()))
+                .isPresent();
     }
 
     Optional<IpAddress> addressOf(NodeName node) {
