@@ -72,7 +72,10 @@ class MessagesTest {
     void everyTextIsTranslated(Locale locale) {
         Messages messages = Messages.in(locale);
         for (String key : ENGLISH.keys()) {
-            assertNotEquals(ENGLISH.text(key), messages.text(key), key);
+            // A text that is only a placeholder has nothing to translate.
+            if (!ENGLISH.text(key).matches("\\{[a-z]+}")) {
+                assertNotEquals(ENGLISH.text(key), messages.text(key), key);
+            }
         }
     }
 
