@@ -16,6 +16,7 @@ const SECTIONS = {
   "availability": "monitoring.html#availability-report",
   "certificates": "https.html#https",
   "cluster-backup": "cluster-backup.html#cluster-backup",
+  "clusters": "console.html#several-clusters",
   "configuration": "groups.html#apply-a-group-file",
   "copies": "cold-standby.html#daily-operation",
   "devices/both": "devices.html#roll-out-to-many-devices",

@@ -8,6 +8,7 @@ export const GROUPS = [
   { title: "nav.high-availability", icon: "M2 2.5h12v4.5h-12zM2 9h12v4.5h-12zM4.5 4.75h1M4.5 11.25h1", places: [
     { page: "index", title: "page.overview", detail: "instance" },
     { page: "alarms", title: "alarms.title", needs: "cluster.read" },
+    { page: "clusters", title: "clusters.title", needs: "cluster.read" },
     { page: "members", title: "members.title", needs: "cluster.read" },
     { page: "events", title: "events.title", needs: "cluster.read" },
     { page: "availability", id: "availability-report", title: "page.availability", needs: "cluster.read" },

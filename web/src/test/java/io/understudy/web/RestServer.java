@@ -103,15 +103,17 @@ final class RestServer implements AutoCloseable {
     private BeanContainer beans;
 
     RestServer(Path tokenFile) throws IOException {
+        this(tokenFile, identity());
+    }
+
+    RestServer(Path tokenFile, SSLContext identity) throws IOException {
         run = tokenFile.resolveSibling("run");
         listener = new NetworkListener("rest", "127.83.1.1", 0);
         http.addListener(listener);
         secure = new NetworkListener("secure", "127.83.1.1", 0);
         secure.setSecure(true);
         secure.setSSLEngineConfig(
-                new SSLEngineConfigurator(identity())
-                        .setClientMode(false)
-                        .setNeedClientAuth(false));
+                new SSLEngineConfigurator(identity).setClientMode(false).setNeedClientAuth(false));
         http.addListener(secure);
         ServletRegistration servlet =
                 context.addServlet("rest", new ServletContainer(configuration(tokenFile)));

@@ -1,5 +1,6 @@
 package io.understudy.ejb.services;
 
+import io.understudy.ejb.clusters.OtherClusters;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.settings.Setting;
@@ -96,4 +97,7 @@ public interface ServiceManagement {
 
     /** Returns the certificate of the CA that was created for the service, as PEM. */
     String authority(ServiceType type) throws RefusedException;
+
+    /** Returns the other clusters, which are stored with the services' settings. */
+    OtherClusters otherClusters();
 }

@@ -97,7 +97,7 @@ final class ServiceRepository {
         return PeerJson.read(json.getBytes(StandardCharsets.UTF_8), Content.class).services();
     }
 
-    private static RefusedException unreadable() {
+    static RefusedException unreadable() {
         return new RefusedException(
                 ErrorCode.WRONG_STATE,
                 Phrase.of("services.unreadable"),
@@ -149,7 +149,8 @@ final class ServiceRepository {
         return text;
     }
 
-    private void propose(Snapshot base, Map<String, StoredService> services, String by)
+    /** Replaces all entries, unless the document has changed since {@code base}. */
+    void propose(Snapshot base, Map<String, StoredService> services, String by)
             throws RefusedException {
         Outcome outcome =
                 MajorityWait.confirmed(

@@ -2,6 +2,7 @@ package io.understudy.ejb.services;
 
 import io.understudy.cluster.peer.ClusterCipher;
 import io.understudy.core.node.NodeName;
+import io.understudy.ejb.clusters.OtherClusters;
 import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.ejb.services.GroupLayout.Deployment;
 import io.understudy.ejb.services.ServiceRepository.Snapshot;
@@ -41,6 +42,7 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
     private final ServiceRepository repository;
     private final ServicePeers peers;
     private final DataKeys keys;
+    private final OtherClusters otherClusters;
     private final CertificateMonitor certificates;
     private final NodeLicenceCheck licences;
     private final ReentrantLock changing = new ReentrantLock();
@@ -66,6 +68,10 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
                         cipher(node, "services/settings", random),
                         ServiceFiles.root(node.data()).resolve("document.json"));
         this.peers = new ServicePeers(node, cipher(node, "services/calls", random), repository);
+        this.otherClusters =
+                new OtherClusters(
+                        new StoredClusters(repository, cipher(node, "clusters/tokens", random)),
+                        node.nanos());
         this.keys = new DataKeys(registry, random);
         this.certificates = new CertificateMonitor(node, repository);
         this.licences = new NodeLicenceCheck(node, registry);
@@ -213,6 +219,11 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
                     Phrase.of("services.no-authority.next"));
         }
         return stored.of(type).identity().authority();
+    }
+
+    @Override
+    public OtherClusters otherClusters() {
+        return otherClusters;
     }
 
     @Override

@@ -41,6 +41,7 @@ public final class Messages {
                     "-alarms",
                     "-traffic",
                     "-capacity",
+                    "-clusters",
                     "-configuration",
                     "-audit");
 

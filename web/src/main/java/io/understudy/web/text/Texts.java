@@ -42,6 +42,7 @@ public final class Texts {
                     "/io/understudy/web/navigation/texts",
                     "/io/understudy/web/dashboard/texts",
                     "/io/understudy/web/alarm/texts",
+                    "/io/understudy/web/cluster/texts",
                     "/io/understudy/web/pairing/texts",
                     "/io/understudy/web/configuration/texts");
 

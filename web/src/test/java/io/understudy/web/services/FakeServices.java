@@ -1,6 +1,7 @@
 package io.understudy.web.services;
 
 import io.understudy.core.config.parse.Problem;
+import io.understudy.ejb.clusters.OtherClusters;
 import io.understudy.ejb.services.ServiceManagement;
 import io.understudy.ejb.services.ServiceType;
 import io.understudy.ejb.services.ServiceView;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 
 /** Built-in services in memory, for tests of routes and pages. All share one set of settings. */
 public final class FakeServices implements ServiceManagement {
+    public final MemoryClusters clusters = new MemoryClusters();
 
     public static final String AUTHORITY = "-----BEGIN CERTIFICATE-----\n";
 
@@ -212,5 +214,10 @@ public final class FakeServices implements ServiceManagement {
     @Override
     public String authority(ServiceType type) {
         return AUTHORITY;
+    }
+
+    @Override
+    public OtherClusters otherClusters() {
+        return clusters.service;
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 /** Collects a response body, and fails if it exceeds {@link #MAX_BYTES}. */
-final class LimitedBody implements HttpResponse.BodySubscriber<byte[]> {
+public final class LimitedBody implements HttpResponse.BodySubscriber<byte[]> {
 
     private static final int MAX_BYTES = 256 * 1024;
 
@@ -34,8 +34,7 @@ final class LimitedBody implements HttpResponse.BodySubscriber<byte[]> {
         for (ByteBuffer part : parts) {
             if (read.size() + part.remaining() > MAX_BYTES) {
                 source.cancel();
-                body.completeExceptionally(
-                        new IOException("the answer is longer than " + MAX_BYTES + " bytes"));
+                body.completeExceptionally(new TooLargeException());
                 return;
             }
             byte[] bytes = new byte[part.remaining()];
@@ -52,5 +51,14 @@ final class LimitedBody implements HttpResponse.BodySubscriber<byte[]> {
     @Override
     public void onComplete() {
         body.complete(read.toByteArray());
+    }
+
+    /** The body exceeds the limit. */
+    public static final class TooLargeException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private TooLargeException() {
+            super("the answer is longer than " + MAX_BYTES + " bytes");
+        }
     }
 }
