@@ -8,7 +8,7 @@ import { ask } from "../page/node.js";
 import { badge, cell, head } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { ServerOrder, sortable } from "../page/sorting.js";
-import { minute, number, t, word } from "../page/text.js";
+import { minute, number, t } from "../page/text.js";
 
 const SIGNED = ["auto", "yes", "no"];
 const model = { text: new URLSearchParams(location.search).get("find") ?? "", devices: null, total: 0, next: "", silent: null, problem: null };
@@ -36,7 +36,7 @@ function lastFailure(client) {
   if (!client.lastFailure) {
     return ["–"];
   }
-  const cause = word("aaa.failure", client.lastFailureCause);
+  const cause = t(`aaa.failure.${client.lastFailureCause}`);
   const recovered = Date.parse(client.lastSuccess) > Date.parse(client.lastFailure);
   return [minute(client.lastFailure), h("div", { class: "label" }, recovered ? cause : badge("warn", cause)),
     client.lastFailureAddress !== client.address && h("div", { class: "label mono" }, client.lastFailureAddress)];

@@ -35,6 +35,11 @@ paths:
         description: "Page size, 1 to 500; default 50"
         schema:
           type: "string"
+      - name: "sort"
+        in: "query"
+        description: "The column to sort by, after '-' for descending order; the same on every page: name (default), address"
+        schema:
+          type: "string"
       responses:
         "200":
           description: "Success"
@@ -471,6 +476,11 @@ paths:
         description: "Page size, 1 to 500; default 50"
         schema:
           type: "string"
+      - name: "sort"
+        in: "query"
+        description: "The column to sort by, after '-' for descending order; the same on every page: -since (default), user, address, traffic"
+        schema:
+          type: "string"
       responses:
         "200":
           description: "Success"
@@ -673,6 +683,11 @@ paths:
       - name: "limit"
         in: "query"
         description: "Page size, 1 to 500; default 50"
+        schema:
+          type: "string"
+      - name: "sort"
+        in: "query"
+        description: "The column to sort by, after '-' for descending order; the same on every page: name (default)"
         schema:
           type: "string"
       responses:
@@ -955,6 +970,11 @@ paths:
       - name: "limit"
         in: "query"
         description: "At most so many, 1 to 500, usually 50"
+        schema:
+          type: "string"
+      - name: "merge"
+        in: "query"
+        description: "true: omit a BEGUN record whose result is on this page"
         schema:
           type: "string"
       responses:
@@ -1520,6 +1540,95 @@ paths:
                 $ref: "#/components/schemas/OverviewView"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/clusters:
+    get:
+      tags:
+      - "clusters"
+      operationId: "otherClustersClusters"
+      summary: "List the headlines of this and the registered clusters, worst first"
+      description: "Answers at once, and refreshes results older than 10 s in the background. A cluster without a result from the last 30 s is `checking`: ask again."
+      x-permission: "cluster.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterList"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "clusters"
+      operationId: "otherClustersRegister"
+      summary: "Register another cluster"
+      description: "Takes one or two HTTPS `urls`, the CA certificate as PEM in `authority`, and a viewer's API `token`, which is never returned."
+      x-permission: "clusters.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RegisteredCluster"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterList"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/clusters/{name}:
+    delete:
+      tags:
+      - "clusters"
+      operationId: "otherClustersUnregister"
+      summary: "Remove a registered cluster and its stored token"
+      x-permission: "clusters.change"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterList"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/clusters/{name}/token:
+    put:
+      tags:
+      - "clusters"
+      operationId: "otherClustersReplaceToken"
+      summary: "Replace the API token of a registered cluster"
+      x-permission: "clusters.change"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClusterTokenRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterList"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/configuration:
     get:
       tags:
@@ -1548,7 +1657,7 @@ paths:
       - "configuration"
       operationId: "configurationApply"
       summary: "Apply group files, all or nothing"
-      description: "Returns the differences. Except for a dry run, `If-Match` must be the `ETag` that was read, or `*` for any version. The body is UTF-8, UTF-16, or in the `charset` of its `Content-Type`."
+      description: "Returns the differences. Except for a dry run, `If-Match` must be the `ETag` that was read, or `*` for any version. The body is UTF-8, UTF-16, or in the `charset` of its `Content-Type`. An enabled built-in service that it omits is kept."
       x-permission: "configuration.change"
       requestBody:
         required: true
@@ -1587,6 +1696,36 @@ paths:
           $ref: "#/components/responses/Problem"
         "422":
           description: "Invalid; see `problems`"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/configuration/diff:
+    get:
+      tags:
+      - "configuration"
+      operationId: "configurationDiff"
+      summary: "Compare two versions"
+      x-permission: "configuration.read"
+      parameters:
+      - name: "from"
+        in: "query"
+        description: "Default: the version before `to`"
+        schema:
+          type: "string"
+      - name: "to"
+        in: "query"
+        description: "Default: the current version"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConfigurationDiff"
+        "404":
+          description: "A version is not kept"
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
@@ -1638,6 +1777,90 @@ paths:
                 type: "array"
                 items:
                   $ref: "#/components/schemas/FormerConfiguration"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/configuration/versions:
+    get:
+      tags:
+      - "configuration"
+      operationId: "configurationVersions"
+      summary: "List at most 32 versions, the current one first"
+      description: "Includes those that only another node has."
+      x-permission: "configuration.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/ConfigurationRevision"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/configuration/versions/{version}/rollback:
+    post:
+      tags:
+      - "configuration"
+      operationId: "configurationRollBack"
+      summary: "Roll back to a version"
+      description: "Stores its settings as a new version. Repeating it changes nothing. Services that were enabled since, and new groups, are kept."
+      x-permission: "configuration.change"
+      parameters:
+      - name: "version"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      - name: "dryRun"
+        in: "query"
+        description: "true: only report the differences"
+        schema:
+          type: "string"
+      - name: "If-Match"
+        in: "header"
+        description: "The version that is expected to be current"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApplyView"
+        "404":
+          description: "The version is not kept"
+          $ref: "#/components/responses/Problem"
+        "412":
+          description: "If-Match is not the current version"
+          $ref: "#/components/responses/Problem"
+        "422":
+          description: "No longer valid; see `problems`"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/dashboard/hosts:
+    get:
+      tags:
+      - "dashboard"
+      operationId: "hostHistoryUsage"
+      summary: "Get the history of CPU, memory, disks and database connections of all nodes"
+      description: "One hour has the peak of each minute; a longer period that of each half hour."
+      x-permission: "cluster.read"
+      parameters:
+      - name: "hours"
+        in: "query"
+        description: "The period up to now, 1 to 168; default: 1"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HostHistoryView"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/dashboard/licences:
@@ -1724,6 +1947,11 @@ paths:
       - name: "limit"
         in: "query"
         description: "The page size, 1 to 500; default 50"
+        schema:
+          type: "string"
+      - name: "sort"
+        in: "query"
+        description: "The column to sort by, after '-' for descending order; the same on every page: name (default), address, kind, group, state"
         schema:
           type: "string"
       responses:
@@ -2998,7 +3226,7 @@ paths:
       - "instances"
       operationId: "serviceLog"
       summary: "Get the end of a service's log, at most 64 KiB"
-      description: "Reads on `node`, else where the service failed, else where it runs. Pass `next` as `from` to get what was added since."
+      description: "Reads on `node`, else where the service failed, else where it runs. Pass `next` as `from` to get what was added since. The service `database:NAME` is the log of that database."
       x-permission: "service.log"
       parameters:
       - name: "name"
@@ -3042,6 +3270,7 @@ paths:
       - "instances"
       operationId: "serviceRestart"
       summary: "Restart a service with its current configuration"
+      description: "Acts on `node`. The default is the active node, or the asked node for a service that runs on both."
       x-permission: "service.run"
       parameters:
       - name: "name"
@@ -3054,6 +3283,10 @@ paths:
         required: true
         schema:
           type: "string"
+      - name: "node"
+        in: "query"
+        schema:
+          type: "string"
       responses:
         "202":
           description: "Started"
@@ -3062,7 +3295,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Begun"
         "409":
-          description: "This node does not serve the instance"
+          description: "That node does not run the service"
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
@@ -3071,7 +3304,8 @@ paths:
       tags:
       - "instances"
       operationId: "serviceStart"
-      summary: "Start a service on the active node"
+      summary: "Start a service"
+      description: "Acts on `node`. The default is the active node, or the asked node for a service that runs on both."
       x-permission: "service.run"
       parameters:
       - name: "name"
@@ -3084,6 +3318,10 @@ paths:
         required: true
         schema:
           type: "string"
+      - name: "node"
+        in: "query"
+        schema:
+          type: "string"
       responses:
         "202":
           description: "Started"
@@ -3092,7 +3330,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Begun"
         "409":
-          description: "This node does not serve the instance"
+          description: "That node does not run the service"
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
@@ -3102,7 +3340,7 @@ paths:
       - "instances"
       operationId: "serviceStop"
       summary: "Stop a service"
-      description: "Counts as planned downtime unless configured otherwise. A stop that would move the instance needs `confirm=true`."
+      description: "Counts as planned downtime unless configured otherwise. A stop that would move the instance needs `confirm=true`. Acts on `node`. The default is the active node, or the asked node for a service that runs on both."
       x-permission: "service.run"
       parameters:
       - name: "name"
@@ -3120,6 +3358,10 @@ paths:
         schema:
           type: "boolean"
           default: false
+      - name: "node"
+        in: "query"
+        schema:
+          type: "string"
       responses:
         "202":
           description: "Started"
@@ -3128,7 +3370,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Begun"
         "409":
-          description: "Not served here, or it would move the instance and confirm is not set"
+          description: "Not run there, or it would move the instance and confirm is not set"
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
@@ -3372,6 +3614,11 @@ paths:
       - name: "limit"
         in: "query"
         description: "The page size, 1 to 500; default: 50"
+        schema:
+          type: "string"
+      - name: "sort"
+        in: "query"
+        description: "The column to sort by, after '-' for descending order; the same on every page: name (default)"
         schema:
           type: "string"
       responses:
@@ -4085,6 +4332,11 @@ paths:
         description: "The page size, 1 to 500; default: 50"
         schema:
           type: "string"
+      - name: "sort"
+        in: "query"
+        description: "The column to sort by, after '-' for descending order; the same on every page: product (default), host, account, used, seen, state"
+        schema:
+          type: "string"
       responses:
         "200":
           description: "Success"
@@ -4578,6 +4830,48 @@ paths:
         "422":
           description: "'problems' names fields of the body"
           $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/pairing/inventory:
+    get:
+      tags:
+      - "pairing"
+      operationId: "pairingInventory"
+      summary: "List the systemd units and database servers of each node's host"
+      description: "`complete` is false for a node that could not list them."
+      x-permission: "configuration.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/HostInventory"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/pairing/names/{name}:
+    get:
+      tags:
+      - "pairing"
+      operationId: "pairingNameUse"
+      summary: "Check whether an instance name was ever used"
+      description: "A new instance with a used name starts on the node where the earlier one ended, and with that node's data, whatever its `home`."
+      x-permission: "configuration.read"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/InstanceNameUse"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/people/accounts:
@@ -5284,6 +5578,11 @@ paths:
       - name: "limit"
         in: "query"
         description: "At most so many, 1 to 500, usually 50"
+        schema:
+          type: "string"
+      - name: "sort"
+        in: "query"
+        description: "The column to sort by, after '-' for descending order; the same on every page: name (default), home"
         schema:
           type: "string"
       responses:
@@ -6471,6 +6770,16 @@ components:
           type:
           - "string"
           - "null"
+        action:
+          type:
+          - "string"
+          - "null"
+        operation:
+          type:
+          - "string"
+          - "null"
+        actionMessage:
+          $ref: "#/components/schemas/Phrase"
       required:
       - "number"
       - "times"
@@ -6530,6 +6839,17 @@ components:
           format: "int32"
       required:
       - "outages"
+    AvailabilityIntervalUptime:
+      type: "object"
+      properties:
+        from:
+          type:
+          - "string"
+          - "null"
+        uptime:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AvailabilityUptime"
     AvailabilityOutagePeriod:
       type: "object"
       properties:
@@ -6560,8 +6880,34 @@ components:
           type:
           - "string"
           - "null"
+        services:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
       required:
       - "millis"
+    AvailabilityServiceUptime:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        service:
+          type:
+          - "string"
+          - "null"
+        uptime:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AvailabilityUptime"
+        outages:
+          type: "integer"
+          format: "int32"
+      required:
+      - "outages"
     AvailabilityUptime:
       type: "object"
       properties:
@@ -6638,6 +6984,24 @@ components:
           - "null"
           items:
             type: "string"
+        services:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityServiceUptime"
+        serviceOutages:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityOutagePeriod"
+        intervals:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AvailabilityIntervalUptime"
       required:
       - "outageCount"
       - "verificationCount"
@@ -6711,6 +7075,10 @@ components:
           - "string"
           - "null"
         action:
+          type:
+          - "string"
+          - "null"
+        node:
           type:
           - "string"
           - "null"
@@ -7648,6 +8016,15 @@ components:
       - "promotable"
       - "copies"
       - "cold"
+    ClusterList:
+      type: "object"
+      properties:
+        clusters:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ClusterSummary"
     ClusterMember:
       type: "object"
       properties:
@@ -7854,6 +8231,54 @@ components:
       - "restarts"
       - "byHand"
       - "endings"
+    ClusterSummary:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        local:
+          type: "boolean"
+        checking:
+          type: "boolean"
+        gravity:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/Gravity"
+        headline:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/Headline"
+        consoles:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ClusterSummaryClusterConsole"
+      required:
+      - "local"
+      - "checking"
+    ClusterSummaryClusterConsole:
+      type: "object"
+      properties:
+        url:
+          type:
+          - "string"
+          - "null"
+        error:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ClusterSummaryConsoleError"
+    ClusterSummaryConsoleError:
+      type: "string"
+      enum:
+      - "UNREACHABLE"
+      - "UNTRUSTED"
+      - "TOKEN_REFUSED"
+      - "REDIRECTED"
+      - "NOT_READY"
+      - "BAD_ANSWER"
     ClusterTakeover:
       type: "object"
       properties:
@@ -7874,6 +8299,13 @@ components:
       - "expectedMillis"
       - "longestMillis"
       - "lossless"
+    ClusterTokenRequest:
+      type: "object"
+      properties:
+        token:
+          type:
+          - "string"
+          - "null"
     ClusterUse:
       type: "object"
       properties:
@@ -8031,6 +8463,58 @@ components:
           type: "boolean"
       required:
       - "blocked"
+    ConfigurationDiff:
+      type: "object"
+      properties:
+        from:
+          type:
+          - "string"
+          - "null"
+        to:
+          type:
+          - "string"
+          - "null"
+        differences:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        summary:
+          type:
+          - "string"
+          - "null"
+        summaryMessage:
+          $ref: "#/components/schemas/Phrase"
+    ConfigurationRevision:
+      type: "object"
+      properties:
+        version:
+          type:
+          - "string"
+          - "null"
+        by:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
+        time:
+          type:
+          - "string"
+          - "null"
+        summary:
+          type:
+          - "string"
+          - "null"
+        document:
+          type:
+          - "string"
+          - "null"
+        summaryMessage:
+          $ref: "#/components/schemas/Phrase"
     ConfigurationView:
       type: "object"
       properties:
@@ -9301,6 +9785,14 @@ components:
       - "YES"
       - "WITH_PASSWORD"
       - "NO"
+    Gravity:
+      type: "string"
+      enum:
+      - "GOOD"
+      - "AWAY"
+      - "BUSY"
+      - "WARN"
+      - "ALARM"
     GroupOrder:
       type: "object"
       properties:
@@ -9449,6 +9941,93 @@ components:
           type:
           - "string"
           - "null"
+    HostHistoryHostSeries:
+      type: "object"
+      properties:
+        node:
+          type:
+          - "string"
+          - "null"
+        metric:
+          type:
+          - "string"
+          - "null"
+        object:
+          type:
+          - "string"
+          - "null"
+        values:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "number"
+            format: "double"
+    HostHistoryView:
+      type: "object"
+      properties:
+        times:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        series:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/HostHistoryHostSeries"
+    HostInventory:
+      type: "object"
+      properties:
+        node:
+          type:
+          - "string"
+          - "null"
+        complete:
+          type: "boolean"
+        units:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/HostInventoryInstalledUnit"
+        databases:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/HostInventoryInstalledServer"
+      required:
+      - "complete"
+    HostInventoryInstalledServer:
+      type: "object"
+      properties:
+        engine:
+          type:
+          - "string"
+          - "null"
+        directory:
+          type:
+          - "string"
+          - "null"
+        port:
+          type: "integer"
+          format: "int32"
+      required:
+      - "port"
+    HostInventoryInstalledUnit:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        running:
+          type: "boolean"
+      required:
+      - "running"
     HostOrder:
       type: "object"
       properties:
@@ -9622,6 +10201,13 @@ components:
           - "null"
           items:
             type: "string"
+    InstanceNameUse:
+      type: "object"
+      properties:
+        used:
+          type: "boolean"
+      required:
+      - "used"
     InventoryDevice:
       type: "object"
       properties:
@@ -10633,6 +11219,22 @@ components:
           - "string"
           - "null"
         version:
+          type:
+          - "string"
+          - "null"
+        lastSuccess:
+          type:
+          - "string"
+          - "null"
+        lastFailure:
+          type:
+          - "string"
+          - "null"
+        lastFailureCause:
+          type:
+          - "string"
+          - "null"
+        lastFailureAddress:
           type:
           - "string"
           - "null"
@@ -11787,6 +12389,27 @@ components:
           type:
           - "string"
           - "null"
+    RegisteredCluster:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        urls:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        authority:
+          type:
+          - "string"
+          - "null"
+        token:
+          type:
+          - "string"
+          - "null"
     RegistrationToken:
       type: "object"
       properties:
@@ -12205,6 +12828,10 @@ components:
         authority:
           type: "boolean"
         certificateExpires:
+          type:
+          - "string"
+          - "null"
+        process:
           type:
           - "string"
           - "null"
