@@ -550,7 +550,8 @@ class ServiceHealthIT {
     private static void awaitHealthy() {
         Await.until(
                 "all four services work on both nodes",
-                LIMIT,
+                // They start one after another, and ejabberd first compiles its modules.
+                LIMIT.multipliedBy(2),
                 () -> services().toString(),
                 () ->
                         services().stream()
