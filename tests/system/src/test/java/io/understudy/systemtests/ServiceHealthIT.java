@@ -12,6 +12,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
 import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.client.LicenceClient;
+import io.understudy.os.io.ResourceStack;
 import io.understudy.presence.bench.ChatSite;
 import io.understudy.testsupport.Timing;
 import java.io.ByteArrayInputStream;
@@ -23,6 +24,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -264,6 +266,23 @@ class ServiceHealthIT {
             }
         }
         assertEquals(pid, service("radius").orElseThrow().pid());
+    }
+
+    @Test
+    void idleConnectionsAtTheLicencePortAreReportedAndRestartNothing() throws IOException {
+        long pid = service("licences").orElseThrow().pid();
+        try (ResourceStack idle = new ResourceStack()) {
+            for (int i = 0; i < 4200; i++) {
+                idle.add(new Socket(virtualAddress(), 24054));
+            }
+            Await.until(
+                    "the limit is reported",
+                    REPORT_LIMIT,
+                    () -> headline().toString(),
+                    () -> alarms("service-impaired").toString().contains("connection limit"));
+        }
+        awaitHealthy();
+        assertEquals(pid, service("licences").orElseThrow().pid());
     }
 
     @Test

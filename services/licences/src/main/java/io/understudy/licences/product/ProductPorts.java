@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,13 +25,15 @@ public final class ProductPorts implements Closeable {
     /** After a failover all products come back at once. */
     private static final int WAITING = 2048;
 
+    private static final int MAX_CONNECTIONS = 4096;
+
     /** The JDK's server takes these limits as system properties only, before its first use. */
     private static final Map<String, String> LIMITS =
             Map.of(
                     "sun.net.httpserver.maxReqTime", "60",
                     "sun.net.httpserver.maxRspTime", "120",
                     "sun.net.httpserver.nodelay", "true",
-                    "jdk.httpserver.maxConnections", "4096");
+                    "jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
 
     private final int port;
     private final SSLContext tls;
@@ -40,11 +43,22 @@ public final class ProductPorts implements Closeable {
     private final Set<String> refused = new HashSet<>();
 
     public ProductPorts(int port, SSLContext tls, HttpHandler routes) {
-        LIMITS.forEach(System.getProperties()::putIfAbsent);
+        applyLimits();
         this.port = port;
         this.tls = tls;
         this.routes = routes;
         this.threads = new ProductThreads(THREADS, WAITING, System::nanoTime);
+    }
+
+    /** Sets the limits. Call it before any HTTP server of this process is created. */
+    public static void applyLimits() {
+        LIMITS.forEach(System.getProperties()::putIfAbsent);
+    }
+
+    /** Returns whether the connection limit may be reached. The JDK's server offers no count. */
+    public static boolean isFull() {
+        String[] descriptors = new File("/proc/self/fd").list();
+        return descriptors == null || descriptors.length >= MAX_CONNECTIONS;
     }
 
     /** Returns a count that grows while requests wait behind slow clients. */

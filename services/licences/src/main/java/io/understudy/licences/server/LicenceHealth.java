@@ -2,6 +2,7 @@ package io.understudy.licences.server;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.understudy.licences.name.ShownCertificate;
+import io.understudy.licences.product.ProductPorts;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.PortProbe;
 import java.io.IOException;
@@ -63,6 +64,10 @@ final class LicenceHealth {
         long before = requests.get() + crowded.getAsLong();
         Optional<InetSocketAddress> silent =
                 PortProbe.findSilent(targets, port, TIMEOUT, this::send);
+        if (silent.isPresent() && ProductPorts.isFull()) {
+            // Anyone can hold connections open, so this must not restart or move the service.
+            return Health.of(Health.Status.DEGRADED, "traffic.port-full", port);
+        }
         return silent.isEmpty() || requests.get() + crowded.getAsLong() != before
                 ? Health.HEALTHY
                 : PortProbe.noAnswer(Health.Status.HUNG, silent.get());

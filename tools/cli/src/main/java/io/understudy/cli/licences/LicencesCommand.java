@@ -2,6 +2,7 @@ package io.understudy.cli.licences;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.Foreground;
+import io.understudy.licences.product.ProductPorts;
 import io.understudy.licences.server.LicenceService;
 import io.understudy.licences.server.LicenceSettings;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ public final class LicencesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        ProductPorts.applyLimits();
         return Foreground.run(
                 console,
                 "licences",
