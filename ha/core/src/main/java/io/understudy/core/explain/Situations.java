@@ -1,5 +1,6 @@
 package io.understudy.core.explain;
 
+import io.understudy.core.state.Gravity;
 import io.understudy.core.view.Headline;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,28 @@ public final class Situations {
     private static final Set<String> EXCLUSIVE =
             Set.of("two-serve", "report-stale", "move-blocked", "moving");
 
+    private static final long CATCH_UP_MILLIS = 10_000;
+
     private Situations() {}
+
+    /** After every move the replica needs some seconds to catch up, which is not yet a warning. */
+    public static Headline allowingCatchUp(Headline h) {
+        boolean early =
+                h.situation().equals("not-in-sync")
+                        && h.sinceMillis() != null
+                        && h.sinceMillis() < CATCH_UP_MILLIS;
+        return early
+                ? new Headline(
+                        h.situation(),
+                        Gravity.BUSY.name(),
+                        h.instance(),
+                        h.what(),
+                        h.sinceMillis(),
+                        h.why(),
+                        h.next(),
+                        h.remedy())
+                : h;
+    }
 
     /** Returns the situation of {@link Headlines#of}, then the others in the table's order. */
     public static List<Headline> of(Observed o) {

@@ -78,6 +78,17 @@ class AlarmListTest {
     }
 
     @Test
+    void replicaThatCatchesUpIsAWarningOnlyAfterTenSeconds() {
+        Headline behind =
+                Seen.serving("alpha")
+                        .onlyInSync("alpha")
+                        .headline(Map.of(), part("alpha", "ACTIVE"), part("beta", "STANDBY"));
+        assertEquals("BUSY", Situations.allowingCatchUp(behind.since(9_000)).gravity());
+        assertEquals("WARN", Situations.allowingCatchUp(behind.since(10_000)).gravity());
+        assertEquals("WARN", Situations.allowingCatchUp(behind).gravity());
+    }
+
+    @Test
     void eachFailedServiceHasItsOwnAlarm() {
         Seen seen =
                 Seen.serving("alpha")

@@ -93,6 +93,7 @@ public final class HeadlineFacts {
             lastWell.put(name, now);
         }
         seenFor(name, headline.situation(), now).ifPresent(age -> all.set(0, headline.since(age)));
+        all.replaceAll(Situations::allowingCatchUp);
         return all;
     }
 
