@@ -122,7 +122,7 @@ class ChangesIT {
                         done(cluster, "config", "show"));
         assertSays("No changes", done(cluster, "apply", "-f", older.toString()));
 
-        done(cluster, "enable", "devices", "--yes");
+        done(cluster, "enable", "devices", "--instance", Layout.INSTANCE, "--yes");
         String enabled = done(cluster, "config", "show");
         assertSays("understudy disable devices", done(cluster, "apply", "-f", older.toString()));
         assertEquals(enabled, done(cluster, "config", "show"));
