@@ -26,6 +26,8 @@ final class Timeline {
     /** The cause that says only that the instance was being started or moved. */
     private static final String GENERAL_CAUSE = "FAILED";
 
+    private static final long OBSERVATION_SKEW_MILLIS = 500;
+
     private final String instance;
 
     /** By their start; they do not overlap, and what none covers is unknown. */
@@ -50,12 +52,7 @@ final class Timeline {
             long from,
             long to) {
         this.instance = instance;
-        long firstServed =
-                entries.stream()
-                        .filter(Timeline::isUp)
-                        .mapToLong(HistoryEntry::from)
-                        .min()
-                        .orElse(to);
+        long firstServed = firstServed(entries, to);
         overrides.forEach(entry -> fillGaps(entry, Math.max(from, firstServed), to));
         for (Kind kind : BY_PRECEDENCE) {
             entries.stream()
@@ -72,6 +69,24 @@ final class Timeline {
                 outageEvents.put(entry.to(), entry);
             }
         }
+    }
+
+    /**
+     * The standby may notice the first start a moment before the active node, which is no outage.
+     */
+    private static long firstServed(List<HistoryEntry> entries, long otherwise) {
+        long seen =
+                entries.stream()
+                        .filter(Timeline::isUp)
+                        .mapToLong(HistoryEntry::from)
+                        .min()
+                        .orElse(otherwise);
+        return entries.stream()
+                .filter(entry -> entry.kind() == Kind.SERVED_HERE)
+                .mapToLong(HistoryEntry::from)
+                .filter(own -> own - seen < OBSERVATION_SKEW_MILLIS)
+                .min()
+                .orElse(seen);
     }
 
     private static boolean isUp(HistoryEntry entry) {
