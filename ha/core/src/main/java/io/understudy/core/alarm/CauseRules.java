@@ -27,10 +27,7 @@ final class CauseRules {
                     new Rule("held-down", "held service-down", false),
                     new Rule("service-down", "service-failed", true),
                     new Rule("home-down standby-down", "not-redundant standby-unable", false),
-                    new Rule(
-                            "failed-mode service-unsteady VOLUME_FAILED ADDRESSES_IMPOSSIBLE",
-                            "standby-unable",
-                            false),
+                    new Rule("failed-mode service-unsteady", "standby-unable", false),
                     new Rule(
                             "standby-unable not-rejoined degraded failed-mode writes-blocked",
                             "not-in-sync",
