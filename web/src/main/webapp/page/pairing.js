@@ -110,7 +110,7 @@ function choose() {
       field("databases", input(plan.databases, { placeholder: databases.join(", ") }), databases.length > 0 ? "pairing.databases-stay" : "pairing.databases-hint"),
       field("failover", choice(modes("failover"), plan.failover), "pairing.failover-hint"),
       field("fallback", choice(modes("fallback"), plan.fallback), "pairing.fallback-hint"),
-      field("timers", choice([group && ["", t("pairing.timers-stay")], ["fast", t("pairing.timers-fast")], ["classic", t("pairing.timers-classic")]].filter(Boolean),
+      field("timers", choice([group && ["", t("pairing.timers-stay")], ["fast", t("pairing.timers-fast")], ["wan", t("pairing.timers-wan")], ["classic", t("pairing.timers-classic")]].filter(Boolean),
         plan.timers), "pairing.timers-hint"),
       field("serviceDelay", input(plan.serviceDelay, { placeholder: group?.timers?.["service-delay"] ?? "5s" }), "pairing.serviceDelay-hint"),
       field("fallbackHealthy", input(plan.fallbackHealthy, { placeholder: group?.timers?.["fallback-healthy"] ?? "1m" }), "pairing.fallbackHealthy-hint")),

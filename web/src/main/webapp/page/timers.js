@@ -13,13 +13,13 @@ import { duration, has, t } from "./text.js";
 
 // In the order in which somebody asks: who takes over when, what counts as down, how long a step may take, clients.
 const PARTS = {
-  lease: ["lease", "renew-every", "lease-margin", "manager-timeout", "freeze-limit", "relax-after"],
+  lease: ["lease", "renew-every", "lease-margin", "manager-timeout", "freeze-limit", "relax-after", "replication-timeout"],
   service: ["service-delay", "probe-interval", "probe-limit"],
   step: ["start-limit", "stop-limit", "hand-over-limit", "failed-retry", "fallback-healthy"],
   client: ["relogin-least", "relogin-most"],
 };
 const FIRST = ["HOST_LOST", "SERVICE_DOWN", "SWITCHOVER"];
-const PROFILES = ["fast", "classic"];
+const PROFILES = ["fast", "wan", "classic"];
 const $ = (id) => document.getElementById(id);
 
 const model = {
@@ -277,7 +277,7 @@ document.addEventListener("click", (event) => {
     fill();
     check();
   };
-  ({ apply, drop, fast: () => choose("fast"), classic: () => choose("classic"), "go-on": () => {
+  ({ apply, drop, fast: () => choose("fast"), wan: () => choose("wan"), classic: () => choose("classic"), "go-on": () => {
     model.problem = null;
     read();
   } })[what]?.();

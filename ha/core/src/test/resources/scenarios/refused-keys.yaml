@@ -30,7 +30,7 @@
 - at: 0.timers
   write: slow
   says:
-    - "[0].timers is 'slow': write fast, rapid, classic, or a map of single values: lease, renew-every, lease-margin, manager-timeout, freeze-limit, relax-after, service-delay, probe-interval, probe-limit, start-limit, stop-limit, hand-over-limit, failed-retry, fallback-healthy, relogin-least, relogin-most"
+    - "[0].timers is 'slow': write fast, rapid, wan, classic, or a map of single values: lease, renew-every, lease-margin, manager-timeout, freeze-limit, relax-after, replication-timeout, service-delay, probe-interval, probe-limit, start-limit, stop-limit, hand-over-limit, failed-retry, fallback-healthy, relogin-least, relogin-most"
 - at: 0.timers.lease
   write: 1ms
   says:

@@ -43,10 +43,11 @@ public record TimersView(List<Bounds> timers, List<Unsound> problems, List<Pause
      *
      * @param least the smallest value that can be honoured, {@code most} the largest that makes
      *     sense
-     * @param fast its value in the profile fast, {@code classic} in the profile classic
+     * @param fast its value in the profile fast, {@code classic} and {@code wan} in those profiles
      */
     @Schema(name = "Bounds")
-    public record Bounds(String key, String least, String most, String fast, String classic) {}
+    public record Bounds(
+            String key, String least, String most, String fast, String classic, String wan) {}
 
     /**
      * An outage.
@@ -91,7 +92,8 @@ public record TimersView(List<Bounds> timers, List<Unsound> problems, List<Pause
                 DurationText.format(timer.least()),
                 DurationText.format(timer.most()),
                 DurationText.format(timer.in(Timers.FAST)),
-                DurationText.format(timer.in(Timers.CLASSIC)));
+                DurationText.format(timer.in(Timers.CLASSIC)),
+                DurationText.format(timer.in(Timers.WAN)));
     }
 
     private static List<Summand> summands(List<Outage.Term> terms) {

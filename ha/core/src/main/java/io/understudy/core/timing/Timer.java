@@ -20,6 +20,7 @@ public enum Timer {
     MANAGER_TIMEOUT("manager-timeout", millis(0), seconds(600), Timers::managerTimeout),
     FREEZE_LIMIT("freeze-limit", seconds(1), hours(1), Timers::freezeLimit),
     RELAX_AFTER("relax-after", millis(100), seconds(600), Timers::relaxAfter),
+    REPLICATION_TIMEOUT("replication-timeout", seconds(2), seconds(30), Timers::replicationTimeout),
     /** Zero: at once. */
     SERVICE_DELAY("service-delay", millis(0), hours(24), Timers::serviceDelay),
     PROBE_INTERVAL("probe-interval", millis(100), seconds(600), Timers::probeInterval),

@@ -25,6 +25,8 @@ import java.util.function.Function;
  * @param managerTimeout for how long the guard renews leases while the app server stands still
  * @param freezeLimit how long an instance that has lost its lease stays frozen before it is killed
  * @param relaxAfter the standby's stream must be gone for this long before replication is relaxed
+ * @param replicationTimeout a database drops a replication connection that is silent for this long;
+ *     its other waits for the other node grow in proportion
  * @param serviceDelay default of a critical service's delay before failover
  * @param probeInterval how often services are probed
  * @param probeLimit how long a probe may take
@@ -47,6 +49,7 @@ public record Timers(
         Duration managerTimeout,
         Duration freezeLimit,
         Duration relaxAfter,
+        Duration replicationTimeout,
         Duration serviceDelay,
         Duration probeInterval,
         Duration probeLimit,
@@ -76,6 +79,7 @@ public record Timers(
                     Duration.ofSeconds(5),
                     Duration.ofSeconds(60),
                     Duration.ofMillis(700),
+                    Duration.ofSeconds(2),
                     Duration.ofSeconds(5),
                     Duration.ofMillis(500),
                     Duration.ofSeconds(2),
@@ -103,6 +107,7 @@ public record Timers(
                     FAST.managerTimeout(),
                     FAST.freezeLimit(),
                     Duration.ofSeconds(10),
+                    FAST.replicationTimeout(),
                     Duration.ofSeconds(90),
                     Duration.ofSeconds(15),
                     Duration.ofSeconds(10),
@@ -123,9 +128,21 @@ public record Timers(
                             Timer.LEASE_MARGIN, Duration.ofMillis(100),
                             Timer.RELAX_AFTER, Duration.ofMillis(300)));
 
+    /** For nodes at two sites: outlasts several retransmissions over a slow, lossy link. */
+    public static final Timers WAN =
+            FAST.with(
+                    Map.of(
+                            Timer.LEASE, Duration.ofSeconds(10),
+                            Timer.RENEW_EVERY, Duration.ofMillis(500),
+                            Timer.RELAX_AFTER, Duration.ofSeconds(5),
+                            Timer.REPLICATION_TIMEOUT, Duration.ofSeconds(10),
+                            Timer.START_LIMIT, Duration.ofMinutes(2),
+                            Timer.STOP_LIMIT, Duration.ofSeconds(30),
+                            Timer.HAND_OVER_LIMIT, Duration.ofSeconds(30)));
+
     /** The profiles by their names in a group file. */
     public static final Map<String, Timers> PROFILES =
-            Map.of("fast", FAST, "rapid", RAPID, "classic", CLASSIC);
+            Map.of("fast", FAST, "rapid", RAPID, "wan", WAN, "classic", CLASSIC);
 
     /**
      * Returns the timers of a group that writes single values: the rest is that of the fast
@@ -155,6 +172,16 @@ public record Timers(
         return Collections.min(List.of(needed, Timer.LEASE.most()));
     }
 
+    /**
+     * Stretches a wait for the other node by the factor by which a replication timeout exceeds the
+     * default. The wait grows by no more than that timeout does.
+     */
+    public static Duration overLink(Duration onLan, Duration replicationTimeout) {
+        long usual = FAST.replicationTimeout.toMillis();
+        long extra = replicationTimeout.toMillis() - usual;
+        return onLan.plusMillis(Math.min(onLan.toMillis(), usual) * extra / usual);
+    }
+
     /** Returns these timers with {@code changes}. */
     public Timers with(Map<Timer, Duration> changes) {
         Function<Timer, Duration> value = t -> changes.getOrDefault(t, t.in(this));
@@ -168,6 +195,7 @@ public record Timers(
                 value.apply(Timer.MANAGER_TIMEOUT),
                 value.apply(Timer.FREEZE_LIMIT),
                 value.apply(Timer.RELAX_AFTER),
+                value.apply(Timer.REPLICATION_TIMEOUT),
                 value.apply(Timer.SERVICE_DELAY),
                 value.apply(Timer.PROBE_INTERVAL),
                 value.apply(Timer.PROBE_LIMIT),

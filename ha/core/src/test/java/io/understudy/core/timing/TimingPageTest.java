@@ -65,14 +65,15 @@ class TimingPageTest {
     private static String timers() {
         StringBuilder table =
                 new StringBuilder(
-                        "| timer | fast | rapid | classic | from | to |\n|---|---|---|---|---|---|\n");
+                        "| timer | fast | rapid | wan | classic | from | to |\n|---|---|---|---|---|---|---|\n");
         for (Timer timer : Timer.values()) {
             table.append(
-                    "| `%s` | %s | %s | %s | %s | %s |%n"
+                    "| `%s` | %s | %s | %s | %s | %s | %s |%n"
                             .formatted(
                                     timer.key(),
                                     text(timer.in(Timers.FAST)),
                                     text(timer.in(Timers.RAPID)),
+                                    text(timer.in(Timers.WAN)),
                                     text(timer.in(Timers.CLASSIC)),
                                     text(timer.least()),
                                     text(timer.most())));

@@ -20,6 +20,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,7 +57,7 @@ public final class Connections extends ConnectionPool {
             boolean local,
             String user,
             Supplier<String> password) {
-        super(KEPT);
+        super(KEPT, local ? UnaryOperator.identity() : place::overLink);
         this.hosts = hosts;
         this.local = local;
         this.port = place.port();

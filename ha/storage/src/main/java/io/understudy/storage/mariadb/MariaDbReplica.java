@@ -117,7 +117,7 @@ public final class MariaDbReplica implements Replica {
                         new EpochRecord(place.name(), place.root().resolve("epoch")),
                         seeds::cancel);
         following = new FollowCommand(replica, seeds, gate);
-        StandbyMonitor standby = new StandbyMonitor(other, workers, nanos);
+        StandbyMonitor standby = new StandbyMonitor(place, other, workers, nanos);
         observation = new MariaDbObservation(replica, standby, events, nanos);
         housekeeping = new Housekeeping(replica, other, standby, events, workers, nanos);
         schema = new OwnSchema(place, host, own);

@@ -1,5 +1,6 @@
 package io.understudy.storage.mariadb;
 
+import io.understudy.storage.replica.DatabasePlace;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class StandbyMonitor {
     /** For so long commits may wait while nothing reaches the standby. */
     private static final Duration MAX_STALL = Duration.ofMillis(700);
 
+    private final DatabasePlace place;
     private final Connections standby;
     private final Executor workers;
     private final LongSupplier nanos;
@@ -41,7 +43,8 @@ final class StandbyMonitor {
         }
     }
 
-    StandbyMonitor(Connections standby, Executor workers, LongSupplier nanos) {
+    StandbyMonitor(DatabasePlace place, Connections standby, Executor workers, LongSupplier nanos) {
+        this.place = place;
         this.standby = standby;
         this.workers = workers;
         this.nanos = nanos;
@@ -68,8 +71,8 @@ final class StandbyMonitor {
         }
         return last.filter(
                         one ->
-                                now - one.takenAt() < MAX_AGE.toNanos()
-                                        && now - progressAt < MAX_STALL.toNanos())
+                                now - one.takenAt() < place.overLink(MAX_AGE).toNanos()
+                                        && now - progressAt < place.overLink(MAX_STALL).toNanos())
                 .filter(one -> one.status().isReceiving() && one.status().isApplying())
                 .filter(one -> one.status().secondsBehind() <= MAX_SECONDS_BEHIND);
     }

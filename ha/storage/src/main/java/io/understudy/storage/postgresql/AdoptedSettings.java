@@ -50,7 +50,7 @@ record AdoptedSettings(DatabasePlace place, OperatorSettings operators, int majo
         }
         if (following) {
             // On a primary these would affect the site's own subscriptions.
-            lines.addAll(PostgresSettings.RECEIVER);
+            lines.addAll(PostgresSettings.receiver(place));
         }
         lines.add("recovery_min_apply_delay = 0");
         // For pg_rewind.

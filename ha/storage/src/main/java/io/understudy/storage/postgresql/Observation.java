@@ -280,7 +280,7 @@ final class Observation {
             acknowledgedAt = now;
             return true;
         }
-        return now - acknowledgedAt < UNACKNOWLEDGED.toNanos();
+        return now - acknowledgedAt < place.overLink(UNACKNOWLEDGED).toNanos();
     }
 
     private static String position(ResultSet row) throws SQLException {

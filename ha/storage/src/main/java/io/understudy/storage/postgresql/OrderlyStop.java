@@ -150,8 +150,8 @@ final class OrderlyStop implements AutoCloseable {
         }
     }
 
-    private static boolean has(Sessions standby, LogPosition end) throws InterruptedException {
-        long deadline = System.nanoTime() + CONFIRM.toNanos();
+    private boolean has(Sessions standby, LogPosition end) throws InterruptedException {
+        long deadline = System.nanoTime() + place.overLink(CONFIRM).toNanos();
         while (System.nanoTime() - deadline < 0) {
             if (received(standby, ANSWER).filter(there -> !end.isAfter(there)).isPresent()) {
                 return true;

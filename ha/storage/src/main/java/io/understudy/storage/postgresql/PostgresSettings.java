@@ -54,13 +54,6 @@ final class PostgresSettings {
             "sslmode=require channel_binding=require ssl_min_protocol_version=TLSv1.3"
                     + " sslrootcert=/dev/null/none";
 
-    /** A silent primary is given up before the lease's timers have to. */
-    static final List<String> RECEIVER =
-            List.of(
-                    "wal_receiver_timeout = 2s",
-                    "wal_receiver_status_interval = 1s",
-                    "wal_retrieve_retry_interval = 200ms");
-
     private final DatabasePlace place;
     private final CopyDirectory directory;
     private final OperatorSettings operators;
@@ -73,7 +66,8 @@ final class PostgresSettings {
     private volatile Optional<Upstream> follows = Optional.empty();
 
     /** The settings that were written last. */
-    private record Written(String synchronousNames, String primary, String slot) {}
+    private record Written(
+            String synchronousNames, String primary, String slot, long timeoutSeconds) {}
 
     PostgresSettings(DatabasePlace place, CopyDirectory directory) {
         this(place, directory, Optional.empty());
@@ -88,6 +82,23 @@ final class PostgresSettings {
                 new OperatorSettings(
                         place, directory, adoption.map(PostgresAdoption::configuration));
         this.key = new ServerKey(directory, place.self().name());
+    }
+
+    /** Returns a standby's settings, which give a silent primary up before the lease has to. */
+    static List<String> receiver(DatabasePlace place) {
+        return List.of(
+                "wal_receiver_timeout = " + timeoutSeconds(place) + "s",
+                "wal_receiver_status_interval = 1s",
+                "wal_retrieve_retry_interval = 200ms");
+    }
+
+    private static long timeoutSeconds(DatabasePlace place) {
+        return place.replicationTimeout().get().plusMillis(999).toSeconds();
+    }
+
+    /** Returns whether the replication timeout has changed since the settings were written. */
+    synchronized boolean hasOldTimeout() {
+        return written.filter(last -> last.timeoutSeconds != timeoutSeconds(place)).isPresent();
     }
 
     /** Returns the primary that this copy was last made to follow; empty for a primary. */
@@ -152,15 +163,18 @@ final class PostgresSettings {
                 "application_name=" + DatabasePlace.standbyName(place.self()),
                 ENCRYPTED + (major() >= 16 ? " sslcertmode=disable" : ""),
                 // For this stream only: an adopted server may have senders of the site's.
-                "options='-c wal_sender_timeout=2s'",
-                "gssencmode=disable connect_timeout=2",
-                "keepalives_idle=1 keepalives_interval=1 keepalives_count=3 tcp_user_timeout=3000");
+                "options='-c wal_sender_timeout=" + timeoutSeconds(place) + "s'",
+                "gssencmode=disable connect_timeout=" + timeoutSeconds(place),
+                "keepalives_idle=1 keepalives_interval=1 keepalives_count=3",
+                "tcp_user_timeout=" + place.overLink(Sessions.TCP_TIMEOUT).toMillis());
     }
 
     /** Writes the same again, with what operators set by now. */
     synchronized void renew() throws IOException {
         if (written.isPresent()) {
-            write(written.get().synchronousNames, written.get().primary, written.get().slot);
+            Written last = written.get();
+            String primary = follows.isPresent() ? connection(follows.get()) : last.primary;
+            write(last.synchronousNames, primary, last.slot);
         }
     }
 
@@ -254,7 +268,7 @@ final class PostgresSettings {
 
     private synchronized void write(String synchronousNames, String primary, String slot)
             throws IOException {
-        written = Optional.of(new Written(synchronousNames, primary, slot));
+        written = Optional.of(new Written(synchronousNames, primary, slot, timeoutSeconds(place)));
         List<String> lines = new ArrayList<>();
         if (adoption.isPresent()) {
             SiteConfiguration site = adoption.get().configuration();
@@ -302,8 +316,8 @@ final class PostgresSettings {
         lines.add("wal_keep_size = 64MB");
         lines.add("max_slot_wal_keep_size = 4GB");
         // A silent partner is given up before the lease's timers have to.
-        lines.add("wal_sender_timeout = 2s");
-        lines.addAll(RECEIVER);
+        lines.add("wal_sender_timeout = " + timeoutSeconds(place) + "s");
+        lines.addAll(receiver(place));
 
         // In the copy's own directory: what a killed server leaves behind goes with it.
         lines.add("dynamic_shared_memory_type = mmap");

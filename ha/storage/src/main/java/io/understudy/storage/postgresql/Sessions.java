@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import org.postgresql.util.GT;
 import org.postgresql.util.PSQLException;
 
@@ -31,7 +32,10 @@ final class Sessions extends ConnectionPool {
 
     /** The session of a node that has vanished must soon give up its locks. */
     private static final String SHORT_TIMEOUTS =
-            " -c tcp_keepalives_idle=1 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3 -c tcp_user_timeout=3000";
+            " -c tcp_keepalives_idle=1 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3 -c tcp_user_timeout=";
+
+    /** How long the other node may leave data unacknowledged on a LAN. */
+    static final Duration TCP_TIMEOUT = Duration.ofSeconds(3);
 
     /** Limits that older versions lack, and would refuse as options of a connection. */
     private static final String NEWER_LIMITS_OFF =
@@ -51,6 +55,7 @@ final class Sessions extends ConnectionPool {
     private final String password;
     private final boolean replication;
     private final boolean encrypted;
+    private final UnaryOperator<Duration> limits;
 
     private Sessions(
             List<String> hosts,
@@ -58,8 +63,10 @@ final class Sessions extends ConnectionPool {
             String user,
             String password,
             boolean replication,
-            boolean encrypted) {
-        super(KEPT);
+            boolean encrypted,
+            UnaryOperator<Duration> limits) {
+        super(KEPT, limits);
+        this.limits = limits;
         this.hosts = hosts;
         this.port = port;
         this.user = user;
@@ -86,12 +93,20 @@ final class Sessions extends ConnectionPool {
                 place.superuser(),
                 password,
                 replication,
-                false);
+                false,
+                UnaryOperator.identity());
     }
 
     /** A server on loopback that was started on a restored copy. */
     static Sessions temporary(int port, String user, String password) {
-        return new Sessions(List.of(TemporaryServer.HOST), port, user, password, false, false);
+        return new Sessions(
+                List.of(TemporaryServer.HOST),
+                port,
+                user,
+                password,
+                false,
+                false,
+                UnaryOperator.identity());
     }
 
     /**
@@ -100,7 +115,7 @@ final class Sessions extends ConnectionPool {
      */
     static Sessions other(DatabasePlace place, List<String> hosts, int port) {
         String password = place.passwordFor().apply("replication");
-        return new Sessions(hosts, port, place.replicator(), password, true, true);
+        return new Sessions(hosts, port, place.replicator(), password, true, true, place::overLink);
     }
 
     /** Has the server write what is dirty; returns when it has. */
@@ -158,7 +173,10 @@ final class Sessions extends ConnectionPool {
             properties.setProperty("preferQueryMode", "simple");
             properties.setProperty("assumeMinServerVersion", "13");
         }
-        String options = UNLIMITED + (encrypted ? SHORT_TIMEOUTS : "") + (replication ? "" : ALONE);
+        String options =
+                UNLIMITED
+                        + (encrypted ? SHORT_TIMEOUTS + limits.apply(TCP_TIMEOUT).toMillis() : "")
+                        + (replication ? "" : ALONE);
         // The owner of another database must not get its functions called as superuser.
         properties.setProperty(
                 "options",

@@ -86,7 +86,10 @@ final class Upkeep {
     void look(DatabaseRole role) {
         boolean standby = role == DatabaseRole.STANDBY;
         boolean primary = role == DatabaseRole.PRIMARY;
-        boolean wanted = settings.operators().isNews() || standby && settings.isOutgrown();
+        boolean wanted =
+                settings.operators().isNews()
+                        || settings.hasOldTimeout()
+                        || standby && settings.isOutgrown();
         if (wanted && isOver(dueAt)) {
             begin(() -> work(standby));
         } else if ((standby || primary || place.isAdopted()) && isOver(compareAt)) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Keeps a few connections to one server. One that has failed is never used again. */
 public abstract class ConnectionPool implements AutoCloseable {
@@ -16,11 +17,16 @@ public abstract class ConnectionPool implements AutoCloseable {
     }
 
     private final int kept;
+    private final UnaryOperator<Duration> limits;
     private final Deque<Connection> idle = new ArrayDeque<>();
     private long generation;
 
-    protected ConnectionPool(int kept) {
+    /**
+     * @param limits adjusts the limit of each {@link #run}, for a server behind a slow link
+     */
+    protected ConnectionPool(int kept, UnaryOperator<Duration> limits) {
         this.kept = kept;
+        this.limits = limits;
     }
 
     /** Opens a connection that the caller closes. */
@@ -29,7 +35,8 @@ public abstract class ConnectionPool implements AutoCloseable {
     protected abstract void discard(Connection connection);
 
     /** Runs the work; each wait for the server ends at the limit. */
-    public <T> T run(Duration limit, Work<T> work) throws SQLException {
+    public <T> T run(Duration wanted, Work<T> work) throws SQLException {
+        Duration limit = limits.apply(wanted);
         Connection found;
         long begun;
         synchronized (idle) {

@@ -4,11 +4,13 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.timing.Timers;
 import io.understudy.host.process.LogFile;
 import io.understudy.text.Phrase;
 import io.understudy.text.Phrased;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,6 +27,7 @@ import java.util.function.Supplier;
  * @param peerAddresses tells the addresses from which the other node may come
  * @param passwordFor gives the password for a purpose, the same on both nodes: {@code superuser},
  *     {@code replication}, {@code application}
+ * @param replicationTimeout tells the group's timer of that name
  */
 public record DatabasePlace(
         InstanceName instance,
@@ -34,7 +37,8 @@ public record DatabasePlace(
         Path data,
         Supplier<List<String>> listens,
         Supplier<List<String>> peerAddresses,
-        Function<String, String> passwordFor)
+        Function<String, String> passwordFor,
+        Supplier<Duration> replicationTimeout)
         implements Phrased {
 
     /** The role through which this node administers its own copy. */
@@ -60,6 +64,33 @@ public record DatabasePlace(
                                     + " 63, not beginning with pg_, and none of %s")
                             .formatted(name, TAKEN));
         }
+    }
+
+    /** Creates a place with the default replication timeout. */
+    public DatabasePlace(
+            InstanceName instance,
+            DatabaseConfiguration database,
+            Member self,
+            Supplier<Optional<Member>> partner,
+            Path data,
+            Supplier<List<String>> listens,
+            Supplier<List<String>> peerAddresses,
+            Function<String, String> passwordFor) {
+        this(
+                instance,
+                database,
+                self,
+                partner,
+                data,
+                listens,
+                peerAddresses,
+                passwordFor,
+                Timers.FAST::replicationTimeout);
+    }
+
+    /** Returns a limit for a wait on the other node, given the limit that fits a LAN. */
+    public Duration overLink(Duration onLan) {
+        return Timers.overLink(onLan, replicationTimeout.get());
     }
 
     /**

@@ -27,7 +27,7 @@ final class TimersKeys {
      */
     static ValueType<Timers> kind(boolean full) {
         return new ValueType<>(
-                "fast, rapid, classic, or [single values](#timers)",
+                "fast, rapid, wan, classic, or [single values](#timers)",
                 TimersKeys::read,
                 timers -> full ? timers.byKey() : written(timers));
     }
