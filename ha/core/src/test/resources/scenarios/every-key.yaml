@@ -128,6 +128,18 @@
         late-after: 26h
     - name: other
       home: beta
+      ports: [443]
+      publish:
+        routed: { addresses: ["198.51.100.10", "2001:db8::10"], interface: dummy0, check-bgp: false }
+        dns:
+          name: other.example.org
+          zone: example.org
+          servers: ["192.0.2.53"]
+          port: 5353
+          key-file: /dns.key
+          ttl: 30s
+          targets: { alpha: ["192.0.2.1"], beta: ["192.0.2.2", "2001:db8::2"] }
+        hook: { run: [/cloud-address], limit: 20s }
       files:
         - path: /var/www
           max-lag: 1m

@@ -111,6 +111,11 @@ record GroupLayout(NodeConfiguration node, List<GroupConfiguration> groups) {
                 .toList();
     }
 
+    /** Returns whether clients find an instance by a DNS record or the site's hook. */
+    boolean isPublished(String name) {
+        return instance(name).filter(found -> found.publish().usesNodeAddress()).isPresent();
+    }
+
     /** Returns the addresses at which clients reach a home, without prefix lengths. */
     List<String> clientAddresses(String home) {
         List<String> virtual =

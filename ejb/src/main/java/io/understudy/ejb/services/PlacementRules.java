@@ -59,7 +59,7 @@ record PlacementRules(ServiceType type, GroupLayout layout, Snapshot stored) {
     /** The tables of presence have names as common as "users", so it avoids a site's database. */
     private Optional<InstanceConfiguration> defaultHome() {
         return layout.ownInstances()
-                .filter(instance -> !layout.clientAddresses(instance.name().value()).isEmpty())
+                .filter(instance -> instance.hasClientAddress() || layout.sharesHost())
                 .filter(this::canBeHome)
                 .filter(
                         instance ->
@@ -127,6 +127,7 @@ record PlacementRules(ServiceType type, GroupLayout layout, Snapshot stored) {
         return type != ServiceType.DEVICES
                 && !layout.sharesHost()
                 && placement.map(layout::addresses).orElse(List.of()).isEmpty()
+                && placement.filter(p -> p.homes().stream().allMatch(layout::isPublished)).isEmpty()
                 && (placement.isEmpty() || !placement.equals(existing(type)));
     }
 

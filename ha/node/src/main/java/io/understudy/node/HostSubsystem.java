@@ -1,5 +1,6 @@
 package io.understudy.node;
 
+import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
@@ -9,9 +10,14 @@ import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
 import io.understudy.node.alarm.AlarmChecks;
+import io.understudy.node.configuration.FeatureChecks;
+import io.understudy.node.configuration.LinkNotices;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.HostHealth;
 import io.understudy.node.instance.Instances;
+import io.understudy.node.publish.PublishChecks;
+import io.understudy.node.publish.Publishers;
+import io.understudy.node.publish.RouteProbe;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.service.AdoptionChecks;
 import io.understudy.node.service.HostChecks;
@@ -28,16 +34,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** The guard connection, and the processes, volumes and addresses of the instances on this host. */
 record HostSubsystem(
-        GuardLink guard, AddressWatch addresses, ServedRecord served, Instances instances) {
+        GuardLink guard,
+        AddressWatch addresses,
+        ServedRecord served,
+        Instances instances,
+        PublishChecks publishing) {
 
     private static final System.Logger LOG = System.getLogger(HostSubsystem.class.getName());
 
     private static final Duration GUARD_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+    /** Below the runner's tick of a second, so that no tick is skipped. */
+    private static final Duration PUBLISH_INTERVAL = Duration.ofMillis(500);
+
+    private static final int PUBLISH_THREADS = 16;
 
     static HostSubsystem create(
             NodeContext context,
@@ -66,11 +82,18 @@ record HostSubsystem(
         context.checks()
                 .register("volumes", CHECK_INTERVAL, () -> volumes.faults(node.name().value()));
         JdbcProber jdbc = resources.add(new JdbcProber());
+        ExecutorService publishThreads = Threads.blocking("understudy-publish", PUBLISH_THREADS);
+        resources.add(publishThreads::shutdownNow);
         AddressWatch addresses =
                 new AddressWatch(
                         node,
                         cluster.peering().heartbeat(),
                         cluster.client(),
+                        new RouteProbe(
+                                cluster.server(),
+                                cluster.client(),
+                                address -> isRouted(cluster, address),
+                                publishThreads),
                         guard,
                         events,
                         executors.timer(),
@@ -100,8 +123,26 @@ record HostSubsystem(
                                 events::filesSetAside,
                                 context.wall(),
                                 context.nanos()),
-                        HostHealth.start(spawner, healthThread));
-        return new HostSubsystem(guard, addresses, served, instances);
+                        HostHealth.start(spawner, healthThread),
+                        publishThreads);
+        PublishChecks publishing =
+                new PublishChecks(
+                        new Publishers(node, instances.hooks(node.name()), publishThreads),
+                        cluster.configurations()::groups,
+                        cluster.server(),
+                        cluster.client());
+        cluster.configurations()
+                .checkBy(
+                        new FeatureChecks(node.name(), cluster.server(), cluster.client()),
+                        publishing,
+                        new LinkNotices(cluster.peering()));
+        return new HostSubsystem(guard, addresses, served, instances, publishing);
+    }
+
+    private static boolean isRouted(ClusterSubsystem cluster, IpAddress address) {
+        return cluster.configurations().groups().stream()
+                .flatMap(group -> group.instances().stream())
+                .anyMatch(instance -> instance.publish().routes(address));
     }
 
     /** Starts watching the addresses, and registers the checks of network, guard and instances. */
@@ -118,6 +159,13 @@ record HostSubsystem(
                     guard.look();
                     return faults.guard(guard.heard());
                 });
+        checks.register(
+                "publishing",
+                PUBLISH_INTERVAL,
+                () ->
+                        recoveries.loops().values().stream()
+                                .flatMap(loop -> loop.parts().publisher().tick().stream())
+                                .toList());
         checks.register(
                 "addresses-and-databases",
                 CHECK_INTERVAL,

@@ -7,6 +7,7 @@ import io.understudy.node.access.ServedRecord;
 import io.understudy.node.configuration.ConfigurationHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.Node;
+import io.understudy.node.face.Publishing;
 import io.understudy.node.face.Witnesses;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.operate.Departures;
@@ -33,7 +34,7 @@ record NodeApiFactory(
         SplitSubsystem splits) {
 
     /** Creates the operators' interface and registers its peer handlers. Call it once. */
-    Node createOperatorApi(Witnesses witnesses) {
+    Node createOperatorApi(Witnesses witnesses, Publishing publishing) {
         NodeConfiguration node = context.node();
         Peering peering = cluster.peering();
         Configurations configurations = cluster.configurations();
@@ -83,7 +84,8 @@ record NodeApiFactory(
                                 executors.timer())),
                 hosts(),
                 pairing(),
-                splits.service());
+                splits.service(),
+                publishing);
     }
 
     /** Creates the interface for cold standby, access control and alerts. */

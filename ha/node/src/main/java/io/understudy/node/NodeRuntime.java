@@ -74,7 +74,8 @@ public final class NodeRuntime implements AutoCloseable {
             face =
                     apis.createOperatorApi(
                             CastingSubsystem.start(
-                                    node, context, cluster, recoveries, history.events()));
+                                    node, context, cluster, recoveries, history.events()),
+                            host.publishing());
             access = apis.createModuleApi(host.served());
             history.keepAvailability(context, access);
             history.watchCapacity(context, recoveries);

@@ -37,6 +37,7 @@ public final class Messages {
                     "-presence",
                     "-radius",
                     "-hosts",
+                    "-publish",
                     "-moves",
                     "-alarms",
                     "-traffic",

@@ -39,6 +39,10 @@ class PhraseTest {
                     "(?:Phrase\\s*\\.of\\(|new (?:PhrasedIO|Database)Exception\\(|new ServiceException\\(\\s*(?:ServiceException\\.)?Kind\\.\\w+,"
                             + "|new SheetException\\()\\s*\"([^\"]+)\"");
 
+    /** These exceptions also say the phrase {@code KEY.next}. */
+    private static final Pattern SAID_WITH_NEXT =
+            Pattern.compile("new PublishException\\(\\s*\"([^\"]+)\"");
+
     private static final Pattern QUOTED = Pattern.compile("\"([A-Za-z0-9.-]+)\"");
 
     private static ResourceBundle texts(Locale locale) {
@@ -144,6 +148,13 @@ class PhraseTest {
                     .results()
                     .map(said -> said.group(1))
                     .filter(key -> !there.contains(key) && !key.endsWith("."))
+                    .forEach(key -> unknown.add(source.getFileName() + ": " + key));
+            SAID_WITH_NEXT
+                    .matcher(text)
+                    .results()
+                    .flatMap(said -> Stream.of(said.group(1), said.group(1) + ".next"))
+                    .peek(unsaid::remove)
+                    .filter(key -> !there.contains(key))
                     .forEach(key -> unknown.add(source.getFileName() + ": " + key));
             QUOTED.matcher(text).results().forEach(quoted -> unsaid.remove(quoted.group(1)));
         }

@@ -49,6 +49,7 @@ import io.understudy.cli.notice.NoticeCommands;
 import io.understudy.cli.people.PeopleCommands;
 import io.understudy.cli.presence.PresenceCommand;
 import io.understudy.cli.presence.UserCommands;
+import io.understudy.cli.publish.PublishCheckCommand;
 import io.understudy.cli.radius.RadiusCommand;
 import io.understudy.cli.services.ServiceCommands;
 import io.understudy.cli.setup.InviteCommand;
@@ -157,6 +158,7 @@ public final class Main {
         tree.add("node", Main::nodeCommands);
         tree.add("witness", c -> WitnessCommands.addTo(new CommandLine(new WitnessCommand(c)), c));
         tree.addAll(ArbiterCommands::add, "arbiter");
+        tree.add("publish", PublishCheckCommand::group);
         tree.add("radius", RadiusCommand::new);
         tree.add("devices", DevicesCommand::new);
         tree.add("licences", LicencesCommand::new);

@@ -3171,6 +3171,29 @@ paths:
                   $ref: "#/components/schemas/PromotableView"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/instances/{name}/publish/check:
+    get:
+      tags:
+      - "instances"
+      operationId: "checkPublishing"
+      summary: "Test whether both nodes could publish the instance"
+      description: "Asks the routing daemons and name servers now, and changes nothing."
+      x-permission: "configuration.read"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublishCheckView"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/instances/{name}/readmit:
     post:
       tags:
@@ -7102,6 +7125,10 @@ components:
           - "string"
           - "null"
         classic:
+          type:
+          - "string"
+          - "null"
+        wan:
           type:
           - "string"
           - "null"
@@ -12346,6 +12373,50 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/RoleNames"
+    PublishCheck:
+      type: "object"
+      properties:
+        node:
+          type:
+          - "string"
+          - "null"
+        method:
+          type:
+          - "string"
+          - "null"
+        target:
+          type:
+          - "string"
+          - "null"
+        problem:
+          type:
+          - "string"
+          - "null"
+        next:
+          type:
+          - "string"
+          - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+        nextMessage:
+          $ref: "#/components/schemas/Phrase"
+    PublishCheckView:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        ready:
+          type: "boolean"
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/PublishCheck"
+      required:
+      - "ready"
     Readiness:
       type: "object"
       properties:

@@ -698,7 +698,13 @@ public final class RememberingNode
                 this,
                 hosts,
                 hosts,
-                splits);
+                splits,
+                instance -> {
+                    throw new RefusedException(
+                            ErrorCode.NOT_FOUND,
+                            Phrase.of("publish.nothing", instance),
+                            Phrase.of("publish.nothing.next"));
+                });
     }
 
     /** Returns the accounts, sessions and audit log of this node. */

@@ -56,8 +56,12 @@ public final class AddressReview {
     public void look(InstanceConfiguration instance, Map<NodeName, List<HostInterface>> hosts) {
         List<ConfiguredAddress> addresses = instance.virtualAddresses();
         for (int i = 0; i < addresses.size(); i++) {
-            String field = instance.name() + ".addresses[" + i + "]";
+            String field = instance.name() + "." + instance.addressKey(i);
             ConfiguredAddress address = addresses.get(i);
+            if (instance.publish().routes(address.address())) {
+                hosts.forEach((node, cards) -> lookAtRouted(field, address, node, cards));
+                continue;
+            }
             List<Elsewhere> moved = new ArrayList<>();
             hosts.forEach((node, cards) -> look(field, address, node, cards, moved));
             // An interface that no node has is a slip of the pen.
@@ -86,6 +90,12 @@ public final class AddressReview {
             String better = address.naming(node, there.device()).toString();
             moved.add(new Elsewhere(node, named, there, better));
         }
+    }
+
+    private void lookAtRouted(
+            String field, ConfiguredAddress address, NodeName node, List<HostInterface> cards) {
+        HostRules.lackOfRouted(address, cards, virtuals)
+                .ifPresent(one -> lacks.add(lack(field, address, node, one.problem(), one.mend())));
     }
 
     private static Lack unknown(String field, ConfiguredAddress address, Elsewhere moved) {

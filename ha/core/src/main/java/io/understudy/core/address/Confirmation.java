@@ -59,13 +59,15 @@ public record Confirmation(
         if (!able.isEmpty()) {
             return found(Verdict.UNHEARD, able.get(0));
         }
-        return new Confirmation(
-                Verdict.UNKNOWN,
-                Optional.empty(),
-                Optional.empty(),
+        return unknown(
                 seen.stream()
                         .map(s -> s.from() + ": " + s.cannot().orElseThrow())
                         .collect(Collectors.joining("; ")));
+    }
+
+    /** Returns the finding that nobody could find out. */
+    public static Confirmation unknown(String why) {
+        return new Confirmation(Verdict.UNKNOWN, Optional.empty(), Optional.empty(), why);
     }
 
     private static Confirmation found(Verdict verdict, Seen seen) {

@@ -48,6 +48,30 @@ public final class HostRules {
                 : lack;
     }
 
+    /** As {@link #lack}, for a routed address: no subnet of the host may contain it. */
+    static Optional<Lack> lackOfRouted(
+            ConfiguredAddress address, List<HostInterface> interfaces, Set<IpAddress> virtuals) {
+        String device = address.device().orElseThrow();
+        if (interfaces.stream().noneMatch(card -> card.name().equals(device))) {
+            return lack(
+                    Kind.NO_INTERFACE,
+                    Phrase.of("publish.no-interface", device),
+                    Phrase.of("publish.no-interface.next"));
+        }
+        if (!virtuals.contains(address.address())
+                && HostInterface.place(address.address(), interfaces).isPresent()) {
+            return lack(
+                    Kind.OWN, Phrase.of("own-address-there"), Phrase.of("choose-moving-address"));
+        }
+        List<String> local = CardChoice.withSubnet(address, interfaces, virtuals);
+        return local.isEmpty()
+                ? Optional.empty()
+                : lack(
+                        Kind.LOCAL_SUBNET,
+                        Phrase.of("publish.in-subnet", local.get(0)),
+                        Phrase.of("publish.in-subnet.next"));
+    }
+
     private static Optional<Lack> lack(Kind kind, Phrase problem, Phrase mend) {
         return Optional.of(new Lack(kind, problem, mend));
     }
@@ -160,6 +184,8 @@ public final class HostRules {
         OWN,
         /** The interface has no address of the same subnet. */
         OTHER_SUBNET,
+        /** A routed address is in a subnet of the host, whose neighbours would not follow it. */
+        LOCAL_SUBNET,
         /** It is the network or broadcast address of the interface's subnet. */
         RESERVED,
         /** Hosts of the subnet would be taken for others' or the other way round. */

@@ -6,6 +6,7 @@ import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.node.NodeName;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -47,6 +48,7 @@ public record ConsoleNames(Set<String> hosts, Set<IpAddress> addresses) {
         Set<NodeName> nodes = new HashSet<>(hosts.keySet());
         nodes.add(node.name());
         Set<IpAddress> virtual = new LinkedHashSet<>();
+        List<String> published = new ArrayList<>();
         for (GroupConfiguration group : groups) {
             group.instances()
                     .forEach(
@@ -56,6 +58,9 @@ public record ConsoleNames(Set<String> hosts, Set<IpAddress> addresses) {
                                 instance.virtualAddresses().stream()
                                         .map(ConfiguredAddress::address)
                                         .forEach(virtual::add);
+                                instance.publish()
+                                        .dns()
+                                        .ifPresent(dns -> published.add(dns.name()));
                             });
         }
         Set<String> names = new LinkedHashSet<>();
@@ -66,6 +71,7 @@ public record ConsoleNames(Set<String> hosts, Set<IpAddress> addresses) {
                 IpAddress.parse(member.address()).ifPresent(addresses::add);
             }
         }
+        names.addAll(valid(published));
         names.add("localhost");
         addresses.addAll(virtual);
         IpAddress.parse("127.0.0.1").ifPresent(addresses::add);

@@ -81,7 +81,9 @@ final class Netlink implements Kernel, AutoCloseable {
         // Preferred for 0 s: never the source address of what this host itself begins.
         buffer.putInt(address.address().isV6() ? 0 : seconds).putInt(seconds).putInt(0).putInt(0);
         attribute(FLAGS, 4);
-        buffer.putInt(NO_DUPLICATE_DETECTION | NO_PREFIX_ROUTE);
+        // Newer routing daemons do not announce an address that is marked to have no route.
+        boolean hostRoute = address.prefix() == address.address().bits();
+        buffer.putInt(NO_DUPLICATE_DETECTION | (hostRoute ? 0 : NO_PREFIX_ROUTE));
         int error = exchange();
         if (error != 0) {
             throw new IOException(address + " cannot be installed: " + sockets.strerror(error));

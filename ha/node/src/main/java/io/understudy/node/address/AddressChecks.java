@@ -15,7 +15,6 @@ import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.node.NodeName;
-import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,14 +44,11 @@ public record AddressChecks(
 
     /**
      * On the wire: a host's interfaces, whether its node may change addresses, and lacks the gate.
-     *
-     * @param anyNetwork whether its release accepts addresses outside the subnet of node.address
      */
-    record Told(boolean permitted, Boolean ungated, Boolean anyNetwork, List<Card> interfaces) {
+    record Told(boolean permitted, Boolean ungated, List<Card> interfaces) {
         Told {
             // A member of another version may not say.
             ungated = Boolean.TRUE.equals(ungated);
-            anyNetwork = Boolean.TRUE.equals(anyNetwork);
         }
     }
 
@@ -103,7 +99,6 @@ public record AddressChecks(
         return new Told(
                 VirtualAddresses.permitted(),
                 ungated.getAsBoolean(),
-                true,
                 HostInterfaces.read().stream()
                         .map(
                                 i ->
@@ -130,14 +125,12 @@ public record AddressChecks(
                         .collect(Collectors.toSet());
         Map<NodeName, Optional<Told>> hosts = ask(groups);
         AddressReview review = new AddressReview(virtuals);
-        List<Lack> lacks = new ArrayList<>();
         for (GroupConfiguration group : groups) {
             for (InstanceConfiguration instance : group.instances()) {
                 Map<NodeName, List<HostInterface>> answered = new LinkedHashMap<>();
                 for (NodeName node : nodes(instance)) {
                     Optional<Told> host = hosts.getOrDefault(node, Optional.empty());
                     host.ifPresent(told -> answered.put(node, interfaces(told)));
-                    lacks.addAll(otherNetworks(instance, node, host, cluster));
                 }
                 review.look(instance, answered);
             }
@@ -152,45 +145,12 @@ public record AddressChecks(
                         notPermitted.add(node);
                     }
                 });
-        lacks.addAll(review.lacks());
         return new Findings(
-                lacks, review.elsewhere(), notPermitted, notAsked, wholeSeconds(groups, hosts));
-    }
-
-    /**
-     * Refuses a new address outside a node's own subnet unless the node says that it supports that.
-     * An older release would reject every later change of the group, including unpairing.
-     */
-    private static List<Lack> otherNetworks(
-            InstanceConfiguration instance,
-            NodeName node,
-            Optional<Told> host,
-            ValidationContext cluster) {
-        if (host.filter(Told::anyNetwork).isPresent()) {
-            return List.of();
-        }
-        List<ConfiguredAddress> inForce =
-                cluster.existing().stream()
-                        .flatMap(group -> group.instances().stream())
-                        .filter(existing -> existing.concerns(node))
-                        .flatMap(existing -> existing.virtualAddresses().stream())
-                        .toList();
-        String key = host.isPresent() ? "address.older-release" : "address.node-unreachable";
-        String next =
-                host.isPresent() ? "address.older-release.next" : "address.node-unreachable.next";
-        List<ConfiguredAddress> addresses = instance.virtualAddresses();
-        List<Lack> lacks = new ArrayList<>();
-        for (int i = 0; i < addresses.size(); i++) {
-            ConfiguredAddress address = addresses.get(i);
-            if (cluster.isOutsideSubnet(node, address) && !inForce.contains(address)) {
-                lacks.add(
-                        new Lack(
-                                instance.name() + ".addresses[" + i + "]",
-                                Phrase.of(key, address, node),
-                                Phrase.of(next, node)));
-            }
-        }
-        return lacks;
+                review.lacks(),
+                review.elsewhere(),
+                notPermitted,
+                notAsked,
+                wholeSeconds(groups, hosts));
     }
 
     private static List<WholeSeconds> wholeSeconds(

@@ -47,6 +47,20 @@ public final class AddressFaults {
                                         observer)));
     }
 
+    /** As {@link #unreached}, for a routed address. */
+    public void notRouted(VirtualAddress address, Confirmation finding, int port) {
+        String sender = finding.by().map(NodeName::value).orElse("-");
+        unreached.put(
+                address,
+                Fault.of(
+                        "ADDRESS_NOT_ROUTED",
+                        Severity.ALARM,
+                        node,
+                        address.address(),
+                        sender,
+                        port));
+    }
+
     /** Records which host claims an address, and whether that is a member. */
     public void claimed(VirtualAddress address, Optional<ByHand> byHand, boolean member) {
         claimants.put(address, new Claimant(byHand, member));

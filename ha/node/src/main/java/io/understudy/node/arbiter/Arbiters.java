@@ -110,6 +110,7 @@ public final class Arbiters {
         Map<String, VirtualAddress> first = new LinkedHashMap<>();
         for (ConfiguredAddress address : instance.virtualAddresses()) {
             HostInterfaces.place(self, address)
+                    .filter(placed -> !instance.publish().routes(placed.address()))
                     .ifPresent(placed -> first.putIfAbsent(placed.device(), placed));
         }
         return first.values();

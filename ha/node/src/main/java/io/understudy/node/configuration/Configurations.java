@@ -30,6 +30,7 @@ import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.FormerConfiguration;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.node.publish.PublishChecks;
 import io.understudy.node.service.AdoptionChecks;
 import io.understudy.node.service.HostChecks;
 import io.understudy.node.service.ServiceChecks;
@@ -61,6 +62,9 @@ public final class Configurations {
     private volatile ServiceChecks hosts;
     private volatile AddressChecks addresses;
     private volatile AdoptionChecks adoptions;
+    private volatile FeatureChecks features;
+    private volatile PublishChecks publishing;
+    private volatile LinkNotices links;
     private volatile Read read = new Read(NONE, List.of());
 
     /** Where a document to apply comes from. */
@@ -111,6 +115,13 @@ public final class Configurations {
         adoptions = servers;
         hosts = services;
         addresses = cards;
+    }
+
+    /** Has every document checked against the other nodes' releases and networks. */
+    public void checkBy(FeatureChecks releases, PublishChecks publishers, LinkNotices roundTrips) {
+        features = releases;
+        publishing = publishers;
+        links = roundTrips;
     }
 
     public String version() {
@@ -188,8 +199,7 @@ public final class Configurations {
         if (!dryRun && origin != Origin.ROLLBACK) {
             consoles.requireChangeable(wanted);
         }
-        List<Sentence> found = hostNotices(wanted);
-        found.addAll(addressNotices(wanted, before));
+        List<Sentence> found = checkOnNodes(wanted, before);
         List<GroupConfiguration> after = GroupFile.merge(before, wanted);
         List<String> differences = differences(before, after);
         boolean same = differences.isEmpty();
@@ -245,8 +255,7 @@ public final class Configurations {
         boolean more = wanted.nodes().size() > seen.nodes().size();
         List<Sentence> notices = new ArrayList<>();
         if (more) {
-            notices.addAll(hostNotices(read));
-            notices.addAll(addressNotices(read, before));
+            notices.addAll(checkOnNodes(read, before));
         }
         return put(current, after, differences, notices, by);
     }
@@ -267,8 +276,7 @@ public final class Configurations {
         }
         List<GroupConfiguration> before = groups();
         List<GroupConfiguration> wanted = good(GroupFile.read(tree, surroundings(before)));
-        List<Sentence> notices = hostNotices(wanted);
-        notices.addAll(addressNotices(wanted, before));
+        List<Sentence> notices = checkOnNodes(wanted, before);
         List<GroupConfiguration> after = GroupFile.merge(before, wanted);
         List<String> differences = differences(before, after);
         notices.addAll(voterNotices(after));
@@ -315,6 +323,28 @@ public final class Configurations {
         }
         return new ApplyView(
                 outcome.current().orElseThrow().version().toString(), true, differences, notices);
+    }
+
+    /**
+     * Checks groups on the nodes that are to run them, and returns the notices.
+     *
+     * @throws InvalidConfigurationException if a node cannot run them
+     */
+    private List<Sentence> checkOnNodes(
+            List<GroupConfiguration> wanted, List<GroupConfiguration> before)
+            throws InvalidConfigurationException {
+        List<Problem> unsupported =
+                features.check(GroupFile.merge(before, wanted), surroundings(before));
+        if (!unsupported.isEmpty()) {
+            throw new InvalidConfigurationException(unsupported);
+        }
+        List<Sentence> notices = hostNotices(wanted);
+        notices.addAll(addressNotices(wanted, before));
+        publishing
+                .requireReady(wanted, before)
+                .forEach(silent -> notices.add(notice("PUBLISH_NOT_CHECKED", silent)));
+        notices.addAll(links.of(wanted));
+        return notices;
     }
 
     /**

@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  * @param hosts those of the members
  * @param pairing two nodes that become a pair
  * @param splits the data that lost a split
+ * @param publishing how clients in other subnets are directed to an instance
  */
 public record Node(
         Status status,
@@ -46,7 +47,8 @@ public record Node(
         Emergency emergency,
         Hosts hosts,
         Pairing pairing,
-        Splits splits) {
+        Splits splits,
+        Publishing publishing) {
 
     /** Returns what is measured of this node now. */
     public List<Sample> samples() {

@@ -169,7 +169,7 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
         append(
                 instance,
                 "ADDRESS_" + what,
-                what.equals("CONFIRMED") || what.equals("MENDED") ? "INFO" : "ALARM",
+                List.of("CONFIRMED", "ROUTED", "MENDED").contains(what) ? "INFO" : "ALARM",
                 Map.of(
                         "node", here,
                         "address", address,

@@ -14,6 +14,8 @@ import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -106,13 +108,39 @@ public record HookRunner(
                     result.status(),
                     (System.nanoTime() - began) / 1_000_000,
                     cut(result.output()));
-            if (result.timedOut()) {
-                return Optional.of(Phrase.of("host.hook-late", hook.limit().toMillis()));
-            }
-            return result.succeeded()
-                    ? Optional.empty()
-                    : Optional.of(
-                            Phrase.of("host.hook-status", result.status(), result.lastLine()));
+            return failure(result, hook.limit());
+        } catch (IOException e) {
+            return Optional.of(Phrase.cause(e));
+        }
+    }
+
+    private static Optional<Phrase> failure(CommandResult result, Duration limit) {
+        if (result.timedOut()) {
+            return Optional.of(Phrase.of("host.hook-late", limit.toMillis()));
+        }
+        return result.succeeded()
+                ? Optional.empty()
+                : Optional.of(Phrase.of("host.hook-status", result.status(), result.lastLine()));
+    }
+
+    /**
+     * Runs a command with the environment of a hook, and leaves nothing of it running.
+     *
+     * @param name the value of {@code UNDERSTUDY_HOOK}
+     * @return why it failed; empty if it succeeded
+     */
+    public Optional<Phrase> runCommand(
+            InstanceConfiguration instance,
+            String name,
+            List<String> command,
+            ChildKind kind,
+            Duration limit,
+            Epoch epoch)
+            throws InterruptedException {
+        Launch launch = launch(instance, name, command, epoch);
+        try {
+            return failure(
+                    children.run(instance.name(), "hook." + name, kind, launch, limit), limit);
         } catch (IOException e) {
             return Optional.of(Phrase.cause(e));
         }
@@ -121,16 +149,17 @@ public record HookRunner(
     /** A process that a hook leaves in the background is part of the instance, and ends with it. */
     private CommandResult run(InstanceConfiguration instance, Hook hook, Epoch epoch)
             throws IOException, InterruptedException {
-        Launch launch = launch(instance, hook, epoch);
+        Launch launch = launch(instance, word(hook.moment()), hook.run(), epoch);
         String key = "hook." + word(hook.moment());
         return hook.moment() == Moment.AFTER_STOP
                 ? children.run(instance.name(), key, ChildKind.BOUND, launch, hook.limit())
                 : children.runAndKeep(instance.name(), key, launch, hook.limit());
     }
 
-    private Launch launch(InstanceConfiguration instance, Hook hook, Epoch epoch) {
+    private Launch launch(
+            InstanceConfiguration instance, String name, List<String> command, Epoch epoch) {
         Map<String, String> environment = new TreeMap<>();
-        environment.put("UNDERSTUDY_HOOK", word(hook.moment()));
+        environment.put("UNDERSTUDY_HOOK", name);
         environment.put("UNDERSTUDY_INSTANCE", instance.name().value());
         environment.put("UNDERSTUDY_NODE", self.value());
         environment.put("UNDERSTUDY_EPOCH", epoch.toString());
@@ -141,8 +170,8 @@ public record HookRunner(
                         .map(String::valueOf)
                         .collect(Collectors.joining(" ")));
         return new Launch(
-                "hook " + word(hook.moment()) + " of " + instance.name(),
-                hook.run(),
+                "hook " + name + " of " + instance.name(),
+                command,
                 environment,
                 true,
                 data,

@@ -30,6 +30,8 @@ import io.understudy.node.access.StandbyContents;
 import io.understudy.node.address.AddressException;
 import io.understudy.node.address.VirtualAddresses;
 import io.understudy.node.hook.HookRunner;
+import io.understudy.node.publish.InstancePublisher;
+import io.understudy.node.publish.Publishers;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
@@ -84,6 +86,7 @@ public final class InstanceParts implements AutoCloseable {
     private final StandbyBacklog backlog;
     private final VirtualAddresses addresses;
     private final HookRunner hooks;
+    private final InstancePublisher publisher;
     private volatile Optional<Epoch> coming = Optional.empty();
 
     /** A frozen database would not answer, and count as failed. */
@@ -120,6 +123,11 @@ public final class InstanceParts implements AutoCloseable {
         this.copies = new StandbyCopies(engines, name -> made.upstream(this, name), copies);
         this.addresses = made.addresses(this::instance, settings.self());
         this.hooks = made.hooks(settings.self());
+        this.publisher =
+                new InstancePublisher(
+                        configured,
+                        new Publishers(made.node(), hooks, made.publishing()),
+                        made.nanos());
         this.files = made.files().forInstance(configured.name(), () -> partner.map(Member::name));
         this.backlog =
                 new StandbyBacklog(engines, () -> StandbyBacklog.rounds(files), made.nanos());
@@ -134,6 +142,10 @@ public final class InstanceParts implements AutoCloseable {
     /** Returns the instance as configured last; {@link #waiting} tells what runs as before. */
     public InstanceConfiguration instance() {
         return configured;
+    }
+
+    Timers timers() {
+        return settings.timers();
     }
 
     /** Names the instance's group; before {@link #begin}, and at each change. */
@@ -225,6 +237,10 @@ public final class InstanceParts implements AutoCloseable {
 
     public VirtualAddresses addresses() {
         return addresses;
+    }
+
+    public InstancePublisher publisher() {
+        return publisher;
     }
 
     public List<DatabaseFacts> databases() {
@@ -365,7 +381,11 @@ public final class InstanceParts implements AutoCloseable {
             case FREEZE -> freeze();
             case THAW -> thaw();
             case DATABASE_STANDBY -> follow(step.epoch());
-            case REPLICATE_SYNC -> replicate(step.epoch(), ReplicationMode.SYNCHRONOUS, JOIN_LIMIT);
+            case REPLICATE_SYNC ->
+                    replicate(
+                            step.epoch(),
+                            ReplicationMode.SYNCHRONOUS,
+                            Timers.overLink(JOIN_LIMIT, timers().replicationTimeout()));
             case REPLICATE_ASYNC ->
                     replicate(
                             step.epoch(),
@@ -394,6 +414,7 @@ public final class InstanceParts implements AutoCloseable {
             former.close();
         }
         addresses.guardPorts(newer.ports());
+        publisher.configure(newer);
         newer.databases().forEach(d -> engines.get(d.name()).configure(d.settings()));
         services.configure(newer.running(RunsOn.ACTIVE), timers);
         onBoth.configure(newer.running(RunsOn.BOTH), timers);
@@ -472,6 +493,7 @@ public final class InstanceParts implements AutoCloseable {
         }
         // Before the services, which may listen at them.
         addresses.take();
+        publisher.started(epoch);
     }
 
     private StepOutcome startServices(Epoch epoch) throws InterruptedException, ExecutionException {
@@ -615,6 +637,7 @@ public final class InstanceParts implements AutoCloseable {
 
     private StepOutcome freeze() throws InterruptedException {
         frozen = true;
+        publisher.frozen();
         boolean fit = services.freeze();
         if (!made.guard().orElseThrow().freeze(configured.name()) || !fit) {
             return StepOutcome.FAILED;
@@ -653,6 +676,7 @@ public final class InstanceParts implements AutoCloseable {
 
     /** A kill is also for what may not have come at all. */
     private void gone(Epoch epoch) {
+        publisher.stopped();
         if (coming.isPresent()) {
             coming = Optional.empty();
             hooks.begin(instance(), Hook.Moment.AFTER_STOP, epoch);

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,6 +57,7 @@ import java.util.stream.Stream;
  * The makings of the parts of instances, and how each is.
  *
  * @param passwordFor a purpose, the same on all members
+ * @param publishing runs the calls to name servers, routing daemons and publish hooks
  * @param addressesCame told when those of an instance have come here
  */
 public record Instances(
@@ -73,7 +75,8 @@ public record Instances(
         HookRunner.Listener hooks,
         ServedRecord served,
         FileReplication files,
-        HostHealth health) {
+        HostHealth health,
+        Executor publishing) {
 
     /** Returns by which settings this node decides about an instance. */
     public static Settings settings(
@@ -171,7 +174,7 @@ public record Instances(
                 instance.get().name(), self, children.guard(), nanos, addressesCame, instance);
     }
 
-    HookRunner hooks(NodeName self) {
+    public HookRunner hooks(NodeName self) {
         return new HookRunner(self, data, children, workers, hooks);
     }
 
@@ -192,9 +195,10 @@ public record Instances(
                         self,
                         parts::partner,
                         data,
-                        () -> DatabasePlace.listening(!parts.instance().addresses().isEmpty(), own),
+                        () -> DatabasePlace.listening(parts.instance().hasClientAddress(), own),
                         () -> parts.partner().map(this::addresses).orElse(List.of()),
-                        passwordFor);
+                        passwordFor,
+                        () -> parts.timers().replicationTimeout());
         SeedSource seeds =
                 Seeds.of(
                         peering.client(),

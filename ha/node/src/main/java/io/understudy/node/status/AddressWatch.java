@@ -29,6 +29,7 @@ import io.understudy.node.address.HostInterfaces;
 import io.understudy.node.address.VirtualAddresses;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.InstanceParts;
+import io.understudy.node.publish.RouteProbe;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.text.Phrase;
@@ -65,6 +66,7 @@ public final class AddressWatch {
     private final Heartbeat heartbeat;
     private final PeerClient client;
     private final MemberLinks neighbours;
+    private final RouteProbe routes;
     private final GuardLink guard;
     private final Happenings happenings;
     private final ScheduledExecutorService timer;
@@ -89,6 +91,7 @@ public final class AddressWatch {
             NodeConfiguration node,
             Heartbeat heartbeat,
             PeerClient client,
+            RouteProbe routes,
             GuardLink guard,
             Happenings happenings,
             ScheduledExecutorService timer,
@@ -99,6 +102,7 @@ public final class AddressWatch {
         this.heartbeat = heartbeat;
         this.client = client;
         this.neighbours = new MemberLinks(node);
+        this.routes = routes;
         this.guard = guard;
         this.happenings = happenings;
         this.timer = timer;
@@ -222,15 +226,19 @@ public final class AddressWatch {
         if (now().isBefore(last.at())) {
             return;
         }
+        if (isRouted(instance, address)) {
+            due.put(
+                    address,
+                    new Due(arrival.since(), now().plus(RouteProbe.LIMIT.multipliedBy(2))));
+            probeRoute(instance, address)
+                    .thenAccept(finding -> found(instance, of, address, arrival, finding));
+            return;
+        }
         due.put(address, new Due(arrival.since(), now().plus(Neighbours.LIMIT.multipliedBy(2))));
         Optional<String> mac = VirtualAddresses.hardwareAddress(address);
         if (mac.isEmpty()) {
             Confirmation unknown =
-                    new Confirmation(
-                            Verdict.UNKNOWN,
-                            Optional.empty(),
-                            Optional.empty(),
-                            address.device() + " leads to no other host");
+                    Confirmation.unknown(address.device() + " leads to no other host");
             found(instance, of, address, arrival, unknown);
             return;
         }
@@ -247,6 +255,26 @@ public final class AddressWatch {
                             found(instance, of, address, arrival, Confirmation.of(own, seen));
                         },
                         workers);
+    }
+
+    private boolean isRouted(InstanceName instance, VirtualAddress address) {
+        return recoveries
+                .loop(instance)
+                .filter(loop -> loop.parts().instance().publish().routes(address.address()))
+                .isPresent();
+    }
+
+    private CompletableFuture<Confirmation> probeRoute(
+            InstanceName instance, VirtualAddress address) {
+        return recoveries
+                .loop(instance)
+                .filter(loop -> !loop.settings().alone())
+                .flatMap(loop -> heartbeat.observed(loop.settings().peer()))
+                .filter(peer -> peer.contact() == Contact.HEARD)
+                .map(peer -> routes.confirm(address.address(), peer.name()))
+                .orElse(
+                        CompletableFuture.completedFuture(
+                                Confirmation.unknown("no other node is online")));
     }
 
     /** The other node of the pair first, then whoever is heard. */
@@ -292,7 +320,7 @@ public final class AddressWatch {
             Confirmation finding) {
         switch (act) {
             case ANNOUNCE -> guard.announce(instance);
-            case TELL_CONFIRMED -> tell(instance, "CONFIRMED", address, arrival, finding);
+            case TELL_CONFIRMED -> tell(instance, isRouted(instance, address) ? "ROUTED" : "CONFIRMED", address, arrival, finding);
             case TELL_MENDED -> tell(instance, "MENDED", address, arrival, finding);
             case ALARM -> alarm(instance, address, arrival, finding);
         }
@@ -300,6 +328,10 @@ public final class AddressWatch {
 
     private void alarm(
             InstanceName instance, VirtualAddress address, Arrival arrival, Confirmation finding) {
+        if (isRouted(instance, address)) {
+            faults.notRouted(address, finding, client.node().peerPort());
+            return;
+        }
         Runnable general =
                 () -> tell(instance, finding.verdict().name(), address, arrival, finding);
         if (finding.verdict() != Verdict.ELSEWHERE) {

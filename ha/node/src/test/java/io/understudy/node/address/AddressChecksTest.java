@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.cluster.neighbour.MemberLinks;
 import io.understudy.cluster.peer.PeerClient;
-import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.address.IpAddress;
@@ -42,8 +41,6 @@ class AddressChecksTest {
     private static final NodeName ALPHA = NodeName.of("alpha");
     private static final NodeName BETA = NodeName.of("beta");
 
-    private static final String OTHER_NETWORK = "127.63.0.100/24";
-
     @TempDir private Path directory;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private Secret secret;
@@ -51,7 +48,6 @@ class AddressChecksTest {
     private PeerClient client;
     private AddressChecks alpha;
     private PeerServer beta;
-    private NodeConfiguration betaFile;
 
     @BeforeEach
     void start() throws IOException {
@@ -103,7 +99,6 @@ class AddressChecksTest {
         open.push(server);
         if (!first) {
             beta = server;
-            betaFile = node;
         }
         client = new PeerClient(node, secret, "");
         open.push(client);
@@ -175,38 +170,6 @@ class AddressChecksTest {
         return AddressChecks.place(client, BETA, IpAddress.parse(address).orElseThrow())
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
-    }
-
-    private List<String> nextSteps(String address) {
-        return check(address).lacks().stream().map(lack -> lack.mend().toString()).toList();
-    }
-
-    @Test
-    void newAddressOnAnotherNetworkNeedsBothNodesOnline() throws Exception {
-        assertEquals(List.of(), nextSteps(OTHER_NETWORK));
-        beta.close();
-        assertEquals(List.of("add the address when beta is online"), nextSteps(OTHER_NETWORK));
-        assertEquals(List.of(), nextSteps("127.62.9.100/24"));
-        List<GroupConfiguration> inForce = groups(OTHER_NETWORK, "fast");
-        assertEquals(
-                List.of(),
-                alpha.check(inForce, ValidationContext.of(client.node(), inForce)).lacks());
-    }
-
-    record OlderAnswer(boolean permitted, List<AddressChecks.Card> interfaces) {}
-
-    @Test
-    void addressOnAnotherNetworkIsRefusedWhileANodeRunsAnOlderRelease() throws Exception {
-        beta.close();
-        try (PeerServer older = new PeerServer(betaFile, secret, "")) {
-            AddressChecks.Card loopback = new AddressChecks.Card("lo", List.of("127.0.0.1/8"));
-            older.handle(
-                    PeerEndpoint.call("/address/interfaces", Void.class, OlderAnswer.class),
-                    request -> new OlderAnswer(true, List.of(loopback)));
-            older.start();
-            await().until(() -> nextSteps(OTHER_NETWORK), List.of("upgrade beta first")::equals);
-            assertEquals(List.of(), nextSteps("127.62.9.100/24"));
-        }
     }
 
     @Test

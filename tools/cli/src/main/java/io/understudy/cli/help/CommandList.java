@@ -22,7 +22,7 @@ public final class CommandList {
                             "monitoring",
                             "status alarms check explain events moves log audit ha-info server-info"),
                     new Section("failover", "switchover failover failback recover hold release"),
-                    new Section("members", "node witness arbiter pair unpair readmit"),
+                    new Section("members", "node witness arbiter publish pair unpair readmit"),
                     new Section("data", "db files split backup restore preflight cluster-backup"),
                     new Section(
                             "services",

@@ -90,6 +90,7 @@ public final class JoinCommand implements Callable<Integer> {
             tell(joining, seat);
             protection.describe();
             protection.showDrill(file);
+            new LinkAdvice(console, self).print();
             if (recover && !start) {
                 console.say(
                         "join.recover",

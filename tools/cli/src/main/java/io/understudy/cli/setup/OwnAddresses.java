@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The addresses that this host has. */
-final class OwnAddresses {
+public final class OwnAddresses {
 
     private static final int DISCARD = 9;
 
@@ -30,7 +30,7 @@ final class OwnAddresses {
     /**
      * Returns the one by which another host is reached; empty without a way there. Nothing is sent.
      */
-    static Optional<String> towards(String other) {
+    public static Optional<String> towards(String other) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByName(other), DISCARD));
             InetAddress own = socket.getLocalAddress();

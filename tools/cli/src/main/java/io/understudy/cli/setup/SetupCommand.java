@@ -134,6 +134,7 @@ public final class SetupCommand implements Callable<Integer> {
             return ExitCode.DONE;
         }
         Welcoming.run(console, self, plan.seats(), secret);
+        new LinkAdvice(console, self).print();
         if (started && !Meeting.await(setup.url())) {
             throw console.failure(ExitCode.IN_PROGRESS, "setup.not-met");
         }

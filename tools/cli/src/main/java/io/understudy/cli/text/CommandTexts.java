@@ -24,6 +24,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-presence",
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-hosts",
+                    "io.understudy.cli.text.messages-publish",
                     "io.understudy.cli.text.messages-databases",
                     "io.understudy.cli.text.messages-alarms",
                     "io.understudy.cli.text.messages-configuration");

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public record VirtualAddress(IpAddress address, int prefix, String device) {
 
     /** An interface's name: up to 15 bytes without '/' and white space (Linux, dev_valid_name). */
-    static final String DEVICE = "[A-Za-z0-9][^\\s/:]{0,14}";
+    public static final String DEVICE = "[A-Za-z0-9][^\\s/:]{0,14}";
 
     private static final Pattern TEXT =
             Pattern.compile("([0-9A-Fa-f:.]+)/([0-9]{1,3}) +dev +(" + DEVICE + ")");

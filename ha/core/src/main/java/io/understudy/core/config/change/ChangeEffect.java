@@ -89,7 +89,7 @@ public record ChangeEffect(Kind kind, String instance, String name) {
                 effects.add(new ChangeEffect(Kind.BACKUP_ENDS, instance, database.name()));
             }
         }
-        if (old.addresses().isEmpty() != now.addresses().isEmpty()) {
+        if (old.hasClientAddress() != now.hasClientAddress()) {
             for (DatabaseConfiguration database : now.databases()) {
                 effects.add(new ChangeEffect(Kind.DATABASE_WAITS, instance, database.name()));
             }

@@ -4,6 +4,7 @@ import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.config.publish.Publication;
 import io.understudy.core.config.service.Hook;
 import io.understudy.core.config.service.RunsOn;
 import io.understudy.core.config.service.ServiceConfiguration;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  * @param name unique in the cluster
  * @param home the preferred node
  * @param backup the standby node; equal to {@code home} for a standalone instance
- * @param addresses virtual addresses, in the syntax of {@link ConfiguredAddress}
+ * @param addresses virtual addresses, in the syntax of {@link ConfiguredAddress}; the routed ones
+ *     of {@code publish} come last
  * @param services in start order
  * @param databases managed databases in start order; they start before the services. Cold databases
  *     are not included, because Understudy does not start them
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  * @param copies the backup plan, if any
  * @param files the replicated directories
  * @param onLeaseLoss as written; see {@link #freezes}
+ * @param publish how clients in other subnets are directed to it
  */
 public record InstanceConfiguration(
         InstanceName name,
@@ -42,9 +45,10 @@ public record InstanceConfiguration(
         List<Hook> hooks,
         Optional<CopyPlan> copies,
         List<DirectoryConfiguration> files,
-        Optional<LeaseLoss> onLeaseLoss) {
+        Optional<LeaseLoss> onLeaseLoss,
+        Publication publish) {
 
-    /** Creates an instance with the default for {@code on-lease-loss}. */
+    /** Creates an instance with the defaults for {@code on-lease-loss} and {@code publish}. */
     public InstanceConfiguration(
             InstanceName name,
             NodeName home,
@@ -67,7 +71,8 @@ public record InstanceConfiguration(
                 hooks,
                 copies,
                 files,
-                Optional.empty());
+                Optional.empty(),
+                Publication.NONE);
     }
 
     public InstanceConfiguration {
@@ -104,6 +109,22 @@ public record InstanceConfiguration(
         return addresses.stream().map(a -> ConfiguredAddress.parse(a).orElseThrow()).toList();
     }
 
+    /** Returns the {@link #addresses} that are not routed, but found by ARP in their subnet. */
+    public List<String> subnetAddresses() {
+        return addresses.subList(0, addresses.size() - publish.routedAddresses().size());
+    }
+
+    /** Returns the key of the group file that holds the virtual address with this index. */
+    public String addressKey(int index) {
+        int routed = index - subnetAddresses().size();
+        return routed < 0 ? "addresses[" + index + "]" : "publish.routed.addresses[" + routed + "]";
+    }
+
+    /** Returns whether clients connect to it at another address than a fixed node's. */
+    public boolean hasClientAddress() {
+        return !addresses.isEmpty() || !publish.isEmpty();
+    }
+
     /** Returns a copy with only the services that have this placement. */
     public InstanceConfiguration running(RunsOn where) {
         return new InstanceConfiguration(
@@ -117,7 +138,8 @@ public record InstanceConfiguration(
                 hooks,
                 copies,
                 files,
-                onLeaseLoss);
+                onLeaseLoss,
+                publish);
     }
 
     /** Returns whether the instance is standalone. */
@@ -128,10 +150,8 @@ public record InstanceConfiguration(
     /** Returns a copy on another pair; with the same node twice it is standalone. */
     public InstanceConfiguration on(NodeName newHome, NodeName newBackup) {
         // Validation would reject an interface of a node that has left the pair.
-        List<String> left =
-                virtualAddresses().stream()
-                        .map(a -> a.on(Set.copyOf(List.of(newHome, newBackup))).toString())
-                        .toList();
+        Set<NodeName> pair = Set.copyOf(List.of(newHome, newBackup));
+        List<String> left = virtualAddresses().stream().map(a -> a.on(pair).toString()).toList();
         return new InstanceConfiguration(
                 name,
                 newHome,
@@ -143,7 +163,8 @@ public record InstanceConfiguration(
                 hooks,
                 copies,
                 files,
-                onLeaseLoss);
+                onLeaseLoss,
+                publish.on(pair));
     }
 
     /** Returns the other node of the pair; the same one where there is no other. */

@@ -12,6 +12,7 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.GroupFile.Located;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.config.parse.Section;
+import io.understudy.core.config.publish.Publication;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
 import java.util.ArrayList;
@@ -83,6 +84,7 @@ final class ClusterRules {
         rules.checkPorts();
         rules.checkColdPlaces();
         rules.checkAddresses();
+        rules.checkDnsNames();
         rules.checkDirectories();
         return rules.problems;
     }
@@ -231,6 +233,22 @@ final class ClusterRules {
         }
     }
 
+    private void checkDnsNames() {
+        Map<String, String> users = new HashMap<>();
+        for (Place place : places) {
+            Optional<String> name = place.instance().publish().dns().map(Publication.Dns::name);
+            Optional<String> other =
+                    name.map(key -> users.putIfAbsent(key, place.instance().name().value()));
+            if (other.isPresent()) {
+                report(
+                        place,
+                        "publish.dns.name",
+                        Phrase.of("publish.name-taken", name.orElseThrow(), other.get()),
+                        Phrase.of("publish.name-taken.next"));
+            }
+        }
+    }
+
     private void checkAddresses() {
         Map<IpAddress, String> users = new HashMap<>();
         for (Place place : places) {
@@ -241,7 +259,7 @@ final class ClusterRules {
                 if (other != null) {
                     report(
                             place,
-                            "addresses[" + i + "]",
+                            place.instance().addressKey(i),
                             Phrase.of("address-of-instance", address, other),
                             Phrase.of("choose-free-address"));
                 }

@@ -12,6 +12,8 @@ import io.understudy.core.config.group.LeaseLoss;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
+import io.understudy.core.config.publish.Publication;
+import io.understudy.core.config.publish.PublishKeys;
 import io.understudy.core.config.service.Hook;
 import io.understudy.core.config.service.HookKeys;
 import io.understudy.core.config.service.ServiceConfiguration;
@@ -22,6 +24,7 @@ import io.understudy.core.timing.Timers;
 import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The keys of an instance, and the rules for the instances of a group. */
 final class InstanceKeys {
@@ -76,7 +79,7 @@ final class InstanceKeys {
                         .describe("the first; alternating if balanced", "its preferred node");
         ValueType<List<String>> moving = new AddressReader(nodes, context).kind();
         List<String> addresses =
-                keys.rare("addresses", moving, List.of(), i -> i.addresses())
+                keys.rare("addresses", moving, List.of(), i -> i.subnetAddresses())
                         .describe(
                                 "virtual IP addresses, which [move with"
                                         + " it](../groups.md#virtual-addresses)");
@@ -84,6 +87,20 @@ final class InstanceKeys {
                 keys.rare("ports", new PortReader(context).kind(), List.of(), i -> i.ports())
                         .describe(
                                 "which are [closed](../groups.md#guarded-ports) without its lease");
+        Publication publish =
+                keys.rare(
+                                "publish",
+                                new PublishKeys(nodes).kind(),
+                                Publication.NONE,
+                                i -> i.publish())
+                        .describe(
+                                "none", "how clients follow it [to another subnet](../subnets.md)");
+        if (publish.usesNodeAddress() && ports.isEmpty()) {
+            keys.refuse(
+                    "publish",
+                    Phrase.of("publish.needs-ports"),
+                    Phrase.of("publish.needs-ports.next"));
+        }
         List<ServiceConfiguration> services =
                 keys.rare("services", ServiceKeys.kind(timers), List.of(), i -> i.services())
                         .describe("what it runs, in start order");
@@ -135,14 +152,18 @@ final class InstanceKeys {
                 name,
                 home,
                 nodes.size() == 2 && home.equals(nodes.get(0)) ? nodes.get(1) : first(),
-                addresses,
+                Stream.concat(
+                                addresses.stream(),
+                                publish.routedAddresses().stream().map(String::valueOf))
+                        .toList(),
                 services,
                 databases.run(),
                 ports,
                 hooks,
                 copies,
                 files,
-                onLeaseLoss);
+                onLeaseLoss,
+                publish);
     }
 
     private NodeName usualHome() {

@@ -17,10 +17,10 @@ public final class HookKeys {
     public static final ValueType<List<Hook>> KIND =
             ValueType.section("[hooks](#hooks)", HookKeys::hooks, (section, hooks) -> {});
 
-    private static final ValueType<Duration> LIMIT =
+    public static final ValueType<Duration> LIMIT =
             ValueType.duration(Duration.ofMillis(100), Duration.ofSeconds(60));
 
-    private static final ValueType<List<String>> RUN =
+    public static final ValueType<List<String>> RUN =
             new ValueType<>("a program's absolute path, and its arguments", HookKeys::run, r -> r);
 
     private HookKeys() {}

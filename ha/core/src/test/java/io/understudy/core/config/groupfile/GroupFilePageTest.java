@@ -9,6 +9,7 @@ import io.understudy.core.config.group.GroupConfiguration.Assignment;
 import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Keys.Row;
 import io.understudy.core.config.parse.Section;
+import io.understudy.core.config.publish.PublishKeys;
 import io.understudy.core.config.service.Hook;
 import io.understudy.core.config.service.HookKeys;
 import io.understudy.core.config.service.ProbeKeys;
@@ -55,6 +56,11 @@ class GroupFilePageTest {
                         Map.of(),
                         (Keys<GroupConfiguration> keys) -> GroupKeys.group(keys, UNKNOWN, false)));
         sections.put("Instances", rows(Map.of(), instances::instance));
+        PublishKeys publish = new PublishKeys(List.of());
+        sections.put("Publish", rows(Map.of(), publish::publish));
+        sections.put("routed", rows(Map.of(), PublishKeys::routed));
+        sections.put("dns", rows(Map.of(), publish::dns));
+        sections.put("A publish hook", rows(Map.of(), PublishKeys::hook));
         sections.put(
                 "Services",
                 rows(
