@@ -90,6 +90,12 @@ final class BareHosts implements AutoCloseable {
         return make(Lab.makeWithGateway(), List.of(Layout.ALPHA, Layout.BETA, CLIENT));
     }
 
+    /** Makes three hosts at sites of their own, and the client beside their router. */
+    static BareHosts makeSites(Duration roundTrip) throws IOException, InterruptedException {
+        BuiltPackages.debs();
+        return make(Lab.makeSites(roundTrip), NAMES);
+    }
+
     /** Boots two minimal servers behind a gateway, and makes the client. */
     static BareHosts bootTwoServers() throws IOException, InterruptedException {
         BareHosts hosts = make(Lab.makeWithGateway(), List.of(CLIENT));

@@ -27,7 +27,6 @@ import java.util.function.Function;
 public final class AddressSightings implements AutoCloseable {
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final List<String> ADDRESSES = List.of(Lab.VIRTUAL_4, Lab.VIRTUAL_6);
 
     /** A time in which every look found the address. */
     public record Stay(long fromNanos, long untilNanos) {}
@@ -35,13 +34,20 @@ public final class AddressSightings implements AutoCloseable {
     private record Key(String node, String address) {}
 
     private final Map<Key, List<Stay>> stays = new ConcurrentHashMap<>();
+    private final List<String> addresses;
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopping;
 
     /** Begins at once. */
     public AddressSightings(Function<String, Place> places) {
+        this(places, List.of(Lab.VIRTUAL_4, Lab.VIRTUAL_6));
+    }
+
+    /** Begins at once, for other addresses than the lab's. */
+    public AddressSightings(Function<String, Place> places, List<String> addresses) {
+        this.addresses = addresses;
         for (String node : Layout.NODES) {
-            ADDRESSES.forEach(a -> stays.put(new Key(node, a), new ArrayList<>()));
+            addresses.forEach(a -> stays.put(new Key(node, a), new ArrayList<>()));
             Place place = places.apply(node);
             Thread thread = new Thread(() -> place.run(() -> look(node)), "watch-address-" + node);
             thread.setDaemon(true);
@@ -51,13 +57,13 @@ public final class AddressSightings implements AutoCloseable {
     }
 
     private void look(String node) {
-        boolean[] was = new boolean[ADDRESSES.size()];
+        boolean[] was = new boolean[addresses.size()];
         while (!stopping) {
             for (int i = 0; i < was.length; i++) {
                 long began = System.nanoTime();
-                boolean here = isHere(ADDRESSES.get(i));
+                boolean here = isHere(addresses.get(i));
                 if (here) {
-                    note(stays.get(new Key(node, ADDRESSES.get(i))), was[i], began);
+                    note(stays.get(new Key(node, addresses.get(i))), was[i], began);
                 }
                 was[i] = here;
             }
@@ -100,7 +106,7 @@ public final class AddressSightings implements AutoCloseable {
 
     /** Returns the longest time for which an address was seen on both nodes without a break. */
     public Duration longestOverlap() {
-        return ADDRESSES.stream()
+        return addresses.stream()
                 .map(a -> overlap(stays(Layout.ALPHA, a), stays(Layout.BETA, a)))
                 .max(Duration::compareTo)
                 .orElseThrow();

@@ -94,13 +94,24 @@ public final class Lab implements AutoCloseable {
         return make(Optional.of(LabArbiter.GATEWAY));
     }
 
+    /** Makes the hosts at three sites; see {@link Wires#connectSites}. Nothing runs yet. */
+    public static Lab makeSites(Duration roundTrip) throws IOException {
+        return make(Optional.empty(), Optional.of(roundTrip));
+    }
+
     private static Lab make(Optional<LabArbiter> arbiter) throws IOException {
+        return make(arbiter, Optional.empty());
+    }
+
+    private static Lab make(Optional<LabArbiter> arbiter, Optional<Duration> roundTrip)
+            throws IOException {
         Namespace.sweep();
         Lab lab = new Lab(arbiter);
         try {
             // Also when this process is told to end.
             Runtime.getRuntime().addShutdownHook(new Thread(lab::close, "close-lab"));
-            lab.wires.connect();
+            roundTrip.ifPresentOrElse(
+                    time -> lab.wires.connectSites(time, lab.directory), lab.wires::connect);
             if (arbiter.isPresent()) {
                 lab.wires.addGateway();
                 arbiter.get().install(lab.directory, lab.wires);

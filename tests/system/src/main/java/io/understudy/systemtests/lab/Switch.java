@@ -1,5 +1,7 @@
 package io.understudy.systemtests.lab;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +43,40 @@ public final class Switch {
                         + namespace.name());
         namespace.ip("link set " + port + " master " + bridge);
         namespace.ip("link set " + port + " up");
+    }
+
+    /**
+     * Joins two bridges by a link of 10 Mbit/s that delays and loses frames in both directions.
+     *
+     * @param directory gets the link's socket and log
+     */
+    void joinSlowly(String one, String other, Duration delay, double lossPercent, Path directory) {
+        for (String bridge : List.of(one, other)) {
+            namespace.ip("tuntap add mode tap name t-" + bridge);
+            namespace.ip("link set t-" + bridge + " master " + bridge + " up");
+        }
+        // Not every kernel has netem. The link runs ahead of other work, to keep its timing.
+        String script =
+                """
+                exec </dev/null >"$1.log" 2>&1
+                nice -n -15 vde_switch --daemon --hub --tap t-%s --sock "$1"
+                setsid -f sh -c 'sleep infinity |
+                    nice -n -15 wirefilter -v "$0":tap://t-%s -d %d -l %s -b 1250000 -c 250000' "$1"
+                """
+                        .formatted(one, other, delay.toMillis(), lossPercent);
+        String socket = directory.resolve("link-" + one).toString();
+        Tool.run(
+                "",
+                List.of(
+                        "ip",
+                        "netns",
+                        "exec",
+                        namespace.name(),
+                        "sh",
+                        "-ec",
+                        script,
+                        "sh",
+                        socket));
     }
 
     /** Removes a cable with the host's device. */

@@ -5,6 +5,7 @@ import io.understudy.systemtests.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class Wires {
     private final Map<String, Namespace> hosts = new LinkedHashMap<>();
     private final Switch network = new Switch("switch");
     private final String backupDevice;
+    private boolean sites;
 
     /** Hosts that all call their devices alike. */
     public Wires() {
@@ -96,6 +98,48 @@ public final class Wires {
         network.plug(router, DEVICE, "net", port(GATEWAY));
         address(router, DEVICE, GATEWAY_ADDRESS + "/24", "fd00:77::254/64");
         Layout.NODES.forEach(node -> host(node).ip("route add default via " + GATEWAY_ADDRESS));
+    }
+
+    /** Returns a member's address after {@link #connectSites}. */
+    public static String siteAddress(String member) {
+        return site(member) + ".1";
+    }
+
+    private static String site(String member) {
+        return "10.77." + (HOSTS.indexOf(member) + 1);
+    }
+
+    /**
+     * In place of {@link #connect}: puts each member into a subnet of its own, behind one router.
+     * Any two members are {@code roundTrip} apart and lose 1 % each way. The client is beside the
+     * router.
+     */
+    void connectSites(Duration roundTrip, Path directory) {
+        Namespace router = Namespace.make(GATEWAY);
+        hosts.put(GATEWAY, router);
+        router.run(() -> set("/proc/sys/net/ipv4/ip_forward", "1"));
+        for (String name : HOSTS) {
+            Namespace host = Namespace.make(name);
+            hosts.put(name, host);
+            boolean client = name.equals(CLIENT);
+            String near = "r-" + name;
+            String far = client ? near : "h-" + name;
+            network.bridge(near);
+            if (!client) {
+                network.bridge(far);
+                network.joinSlowly(far, near, roundTrip.dividedBy(4), 0.5, directory);
+            }
+            String gateway = client ? GATEWAY_ADDRESS : site(name) + ".254";
+            network.plug(router, "to-" + name, near, "g-" + name);
+            router.ip("address add " + gateway + "/24 dev to-" + name);
+            router.ip("link set to-" + name + " up");
+            network.plug(host, device(name), far, port(name));
+            String own = client ? address(name) : siteAddress(name);
+            host.ip("address add " + own + "/24 dev " + device(name));
+            host.ip("link set " + device(name) + " up");
+            host.ip("route add default via " + gateway);
+        }
+        sites = true;
     }
 
     /** Replaces a node's network stack by one without addresses, routes and firewall rules. */
@@ -162,8 +206,8 @@ public final class Wires {
         return "d-" + host;
     }
 
-    private static List<String> ports(String host) {
-        return Layout.NODES.contains(host)
+    private List<String> ports(String host) {
+        return Layout.NODES.contains(host) && !sites
                 ? List.of(port(host), direct(host))
                 : List.of(port(host));
     }
