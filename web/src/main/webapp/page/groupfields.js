@@ -45,6 +45,8 @@ export const FIELDS = {
     { key: "stop", as: COMMAND, wide: true, when: () => false },
     { key: "unit", as: TEXT, wide: true, when: ofKind("systemd") },
     { key: "agent", as: TEXT, wide: true, when: ofKind("ocf") },
+    { key: "runtime", as: TEXT, when: ofKind("container") },
+    { key: "image", as: TEXT, wide: true, when: ofKind("container") },
     { key: "http", under: "probe", as: TEXT, example: "http://HOST:PORT/PATH" },
     { key: "tcp", under: "probe", as: TEXT, example: "HOST:PORT" },
     { key: "command", under: "probe", as: COMMAND, wide: true, when: () => false },

@@ -60,6 +60,19 @@
           critical: false
           delay: 5s
           restarts: 3
+        - name: box
+          kind: container
+          runtime: docker
+          image: registry.example.org:5000/team/nms:4.2
+          command: [serve]
+          user: "1000:1000"
+          volumes: ["/srv/nms:/data", "/etc/nms:/etc/nms:ro,z"]
+          environment-file: /etc/nms/env
+          options: [--memory=2g, --init]
+          environment: { LANG: C }
+          critical: true
+          delay: 5s
+          restarts: 3
       hooks:
         before-start: { run: [/dns, add], limit: 3s, required: true }
         after-start: { run: [/dns, add], limit: 5s }

@@ -83,11 +83,47 @@
     - "[0].instances[0].services[0].name is missing: add a line name: web"
 - at: 0.instances.0.services.0.kind
   says:
-    - "[0].instances[0].services[0].kind is missing: add a line kind: one of process, systemd, ocf, probe, users"
+    - "[0].instances[0].services[0].kind is missing: add a line kind: one of process, systemd, ocf, probe, users, container"
 - at: 0.instances.0.services.0.kind
   write: docker
   says:
-    - "[0].instances[0].services[0].kind is 'docker', which is unknown: write one of process, systemd, ocf, probe, users"
+    - "[0].instances[0].services[0].kind is 'docker', which is unknown: write one of process, systemd, ocf, probe, users, container"
+- at: 0.instances.0.services.6.image
+  says:
+    - "[0].instances[0].services[6].image is missing: write the name of an image, like registry.example.org/nms:4.2"
+- at: 0.instances.0.services.6.image
+  write: --privileged
+  says:
+    - "[0].instances[0].services[6].image is '--privileged': write the name of an image, like registry.example.org/nms:4.2"
+- at: 0.instances.0.services.6.image
+  write: nms：1
+  says:
+    - "[0].instances[0].services[6].image is 'nms：1': write the name of an image, like registry.example.org/nms:4.2; '：' is a different character from ':': use the latter"
+- at: 0.instances.0.services.6.volumes
+  write: ["data:/data", "/srv/../etc:/data", "/srv:/data:shared", "/a:/data", "/b:/data/"]
+  says:
+    - "[0].instances[0].services[6].volumes[0] is 'data:/data': write two absolute paths, like /srv/nms:/data or /srv/nms:/data:ro; named volumes cannot be replicated"
+    - "[0].instances[0].services[6].volumes[1] is '/srv/../etc:/data': write two absolute paths, like /srv/nms:/data or /srv/nms:/data:ro; named volumes cannot be replicated"
+    - "[0].instances[0].services[6].volumes[2] is '/srv:/data:shared': write two absolute paths, like /srv/nms:/data or /srv/nms:/data:ro; named volumes cannot be replicated"
+    - "[0].instances[0].services[6].volumes[4] is '/b:/data/': mount only one volume at each path in the container"
+- at: 0.instances.0.services.6.options
+  write: [--restart=always, "-p 80:80", "--memory 2g"]
+  says:
+    - "[0].instances[0].services[6].options[0] is '--restart=always': remove it: a restart policy would start the container without a lease, for example at boot. Understudy restarts it on the active node"
+    - "[0].instances[0].services[6].options[1] is '-p 80:80': remove it: the container uses the host's network, so clients reach its ports directly"
+    - "[0].instances[0].services[6].options[2] is '--memory 2g': write --memory=VALUE"
+- at: 0.instances.0.services.6.options
+  write: [--cgroup-parent=/]
+  says:
+    - "[0].instances[0].services[6].options[0] is '--cgroup-parent=/': remove it; the supported options are --init, --read-only and, as OPTION=VALUE, --add-host, --cap-add, --cap-drop, --cpu-shares, --cpus, --cpuset-cpus, --device, --dns, --dns-search, --entrypoint, --group-add, --hostname, --label, --memory, --memory-reservation, --memory-swap, --pids-limit, --security-opt, --shm-size, --stop-signal, --tmpfs, --ulimit, --workdir"
+- at: 0.instances.0.services.6.environment
+  write: { KEY: "a\nb" }
+  says:
+    - "[0].instances[0].services[6].environment.KEY has more than one line: put the value into a file, and mount that as a volume"
+- at: 0.instances.0.services.0.image
+  write: nms
+  says:
+    - "[0].instances[0].services[0].image does not apply to kind: process: remove it, or write kind: container"
 - at: 0.instances.0.services.2.unit
   write: web
   says:
@@ -247,7 +283,7 @@
 - at: 0.instances.0.services.1.restarts
   write: 1
   says:
-    - "[0].instances[0].services[1].restarts does not apply to kind: probe: remove it, or write kind: one of process, systemd, ocf, users"
+    - "[0].instances[0].services[1].restarts does not apply to kind: probe: remove it, or write kind: one of process, systemd, ocf, users, container"
 - at: 0.instances.0.services.0.unit
   write: web.service
   says:
@@ -255,7 +291,7 @@
 - at: 0.instances.0.services.0.after
   write: [none]
   says:
-    - "[0].instances[0].services[web].after names 'none', which is not a service of the instance: write names of services in [disk, unit, agent, web, query, radius]"
+    - "[0].instances[0].services[web].after names 'none', which is not a service of the instance: write names of services in [disk, unit, agent, web, query, box, radius]"
 - at: 0.instances.0.services.0.after
   write: [web]
   says:
@@ -271,7 +307,7 @@
 - at: 0.instances.0.services.0.dealy
   write: 5s
   says:
-    - "[0].instances[0].services[0].dealy is an unknown key: remove it (known: name, kind, unit, agent, parameters, start, stop, environment, probe, runs, critical, delay, interval, restarts, after, mode, manualStop)"
+    - "[0].instances[0].services[0].dealy is an unknown key: remove it (known: name, kind, unit, agent, parameters, start, stop, runtime, image, command, user, volumes, environment-file, options, environment, probe, runs, critical, delay, interval, restarts, after, mode, manualStop)"
 - at: 0.instances.0.hooks.at-night
   write: {run: [/x]}
   says:

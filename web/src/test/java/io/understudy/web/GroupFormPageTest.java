@@ -120,6 +120,12 @@ class GroupFormPageTest {
         browser.type("proxy");
         browser.choose(selector("[0].instances[1].services[0].kind"), "systemd");
         enter("[0].instances[1].services[0].unit", "nginx.service");
+        browser.click(selector("[0].instances[1].services-add"));
+        browser.type("app");
+        browser.choose(selector("[0].instances[1].services[1].kind"), "container");
+        enter("[0].instances[1].services[1].image", "example/app:4.2");
+        browser.choose(selector("[0].instances[1].services[1].runtime"), "docker");
+        browser.look("configuration-form-container");
 
         browser.click("[data-what=apply]");
         browser.until("document.querySelector('#ask .diff')?.innerText.includes('fallback')");
@@ -137,7 +143,9 @@ class GroupFormPageTest {
                         .replace(
                                 "name: old",
                                 "{name: '007', addresses: [10.77.0.100/24, 10.77.0.101/24], services:"
-                                        + " [{name: proxy, kind: systemd, unit: nginx.service}]}");
+                                        + " [{name: proxy, kind: systemd, unit: nginx.service},"
+                                        + " {name: app, kind: container, runtime: docker,"
+                                        + " image: 'example/app:4.2'}]}");
         assertEquals(groups(wanted), groups(console.server().node.inForce.document()));
         String audit = console.server().get("/audit").body();
         assertTrue(audit.contains("PUT configuration"), audit);

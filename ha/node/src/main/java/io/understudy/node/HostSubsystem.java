@@ -9,6 +9,9 @@ import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
 import io.understudy.node.alarm.AlarmChecks;
+import io.understudy.node.container.ContainerAlarms;
+import io.understudy.node.container.ContainerImages;
+import io.understudy.node.container.ContainerMonitor;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.HostHealth;
 import io.understudy.node.instance.Instances;
@@ -32,7 +35,11 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /** The guard connection, and the processes, volumes and addresses of the instances on this host. */
 record HostSubsystem(
-        GuardLink guard, AddressWatch addresses, ServedRecord served, Instances instances) {
+        GuardLink guard,
+        AddressWatch addresses,
+        ServedRecord served,
+        Instances instances,
+        ContainerImages images) {
 
     private static final System.Logger LOG = System.getLogger(HostSubsystem.class.getName());
 
@@ -79,6 +86,17 @@ record HostSubsystem(
         ServedRecord served = new ServedRecord(context.data().resolve("served"));
         ScheduledExecutorService healthThread = Threads.scheduler("understudy-host-health");
         resources.add(healthThread::shutdownNow);
+        ContainerMonitor containers =
+                new ContainerMonitor(
+                        node.name(), children, context.data(), cluster.configurations()::groups);
+        ContainerImages images =
+                resources.add(
+                        new ContainerImages(
+                                node.name(),
+                                children,
+                                containers,
+                                cluster.server(),
+                                cluster.client()));
         Instances instances =
                 new Instances(
                         node,
@@ -100,8 +118,9 @@ record HostSubsystem(
                                 events::filesSetAside,
                                 context.wall(),
                                 context.nanos()),
-                        HostHealth.start(spawner, healthThread));
-        return new HostSubsystem(guard, addresses, served, instances);
+                        HostHealth.start(spawner, healthThread),
+                        containers);
+        return new HostSubsystem(guard, addresses, served, instances, images);
     }
 
     /** Starts watching the addresses, and registers the checks of network, guard and instances. */
@@ -111,6 +130,10 @@ record HostSubsystem(
         AlarmChecks checks = context.checks();
         checks.register(
                 "links", CHECK_INTERVAL, () -> faults.links(cluster.peering().heartbeat().facts()));
+        checks.register(
+                "containers",
+                ContainerAlarms.INTERVAL,
+                new ContainerAlarms(context.node().name(), instances.containers(), images)::check);
         checks.register(
                 "guard",
                 CHECK_INTERVAL,

@@ -28,6 +28,7 @@ record NodeApiFactory(
         NodeExecutors executors,
         ClusterSubsystem cluster,
         HistorySubsystem history,
+        HostSubsystem host,
         RecoverySubsystem recovery,
         StatusSubsystem status,
         SplitSubsystem splits) {
@@ -48,6 +49,7 @@ record NodeApiFactory(
                 new ServiceRequests(
                         node,
                         logs,
+                        host.images(),
                         new ServiceForwarder(cluster.client()),
                         views,
                         recovery.recoveries(),

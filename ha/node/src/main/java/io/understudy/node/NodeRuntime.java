@@ -70,7 +70,7 @@ public final class NodeRuntime implements AutoCloseable {
 
             NodeApiFactory apis =
                     new NodeApiFactory(
-                            context, executors, cluster, history, recovery, status, splits);
+                            context, executors, cluster, history, host, recovery, status, splits);
             face =
                     apis.createOperatorApi(
                             CastingSubsystem.start(

@@ -33,6 +33,7 @@ public final class Messages {
                     "-backup",
                     "-devices",
                     "-files",
+                    "-containers",
                     "-databases",
                     "-presence",
                     "-radius",

@@ -179,6 +179,12 @@ final class BareHosts implements AutoCloseable {
                 .formatted(key);
     }
 
+    /** Kills all processes of a host, and boots it with its files, an empty /run and only SSH. */
+    void restart(String host) throws IOException {
+        typedAt.remove(host).close();
+        typedAt.put(host, SystemdHost.startApart(host, directory.resolve(host), lab.place(host)));
+    }
+
     /** Their network. */
     Lab lab() {
         return lab;

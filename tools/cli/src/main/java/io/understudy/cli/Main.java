@@ -15,6 +15,7 @@ import io.understudy.cli.act.ReadmitCommand;
 import io.understudy.cli.act.ReleaseCommand;
 import io.understudy.cli.act.RemoveCommand;
 import io.understudy.cli.act.ServiceActCommand;
+import io.understudy.cli.act.ServicePullCommand;
 import io.understudy.cli.act.SetAsideDropCommand;
 import io.understudy.cli.act.SetAsideListCommand;
 import io.understudy.cli.act.StoreResetCommand;
@@ -233,6 +234,7 @@ public final class Main {
         services.addSubcommand("start", new ServiceActCommand(console, "start", "RUNNING"));
         services.addSubcommand("stop", new ServiceActCommand(console, "stop", "STOPPED"));
         services.addSubcommand("restart", new ServiceActCommand(console, "restart", "RUNNING"));
+        services.addSubcommand("pull", new ServicePullCommand(console));
         return services.addSubcommand(new LogCommand(console));
     }
 

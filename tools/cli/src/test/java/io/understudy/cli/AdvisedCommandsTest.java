@@ -47,7 +47,7 @@ class AdvisedCommandsTest {
         if (command.matches(".*(\\b[A-Z]{3,}\\b.*|[.,;])")) {
             return Optional.of("it has a placeholder or punctuation");
         }
-        if (command.matches("(service|log) .*") && !command.contains(" --node ")) {
+        if (command.matches("(service|log) (?!pull ).*") && !command.contains(" --node ")) {
             return Optional.of("it names no node");
         }
         String[] words = command.replaceAll("\\{\\w+}", "1").split(" ");

@@ -1,11 +1,14 @@
 package io.understudy.web.instance;
 
+import io.understudy.core.config.service.ContainerKeys;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
+import io.understudy.node.face.ImageView;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ServiceLogView;
 import io.understudy.node.face.ServiceRequest;
+import io.understudy.node.face.Services;
 import io.understudy.node.face.Status;
 import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
@@ -26,6 +29,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -41,6 +45,7 @@ public class ServiceResource {
     private static final String WHERE =
             "Acts on `node`. The default is the active node, or the asked node for a service"
                     + " that runs on both.";
+    private static final String NO_IMAGE = "The service is no container, or a node does not answer";
 
     @Inject private NodeSource source;
 
@@ -185,6 +190,62 @@ public class ServiceResource {
         return source.node()
                 .services()
                 .serviceLog(source.instance(name), service, nodeName(node), lines, from);
+    }
+
+    /** Answers with a container's image on each node. */
+    @GET
+    @Path("image")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.read")
+    @Operation(summary = "Get a container's image on each node, and the state of the latest pull")
+    @APIResponse(responseCode = "200", description = "The images")
+    @APIResponse(responseCode = "409", description = NO_IMAGE)
+    public ImageView image(@PathParam("name") String name, @PathParam("service") String service)
+            throws RefusedException {
+        return source.node().services().image(source.instance(name), service);
+    }
+
+    /** Begins to pull. It needs the permission of a changed command, as it changes what runs. */
+    @POST
+    @Path("pull")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("configuration.commands")
+    @Operation(
+            summary = "Pull a container's image on both nodes",
+            description =
+                    "Pulls `image`, by default the configured one. The running container is not"
+                            + " restarted. `GET .../image` shows the progress.")
+    @APIResponse(
+            responseCode = "202",
+            description = "Started",
+            content = @Content(schema = @Schema(implementation = ImageView.class)))
+    @APIResponse(responseCode = "409", description = NO_IMAGE + ", or another pull is running")
+    public Response pull(
+            @PathParam("name") String name,
+            @PathParam("service") String service,
+            @QueryParam("image") String image,
+            @Context HttpServletRequest request)
+            throws RefusedException {
+        if (image != null && !ContainerKeys.isImage(image)) {
+            throw Malformed.value("image", image, Phrase.of("container.write-image"));
+        }
+        InstanceName instance = source.instance(name);
+        Services services = source.node().services();
+        ImageView begun = services.pullImage(instance, service, Optional.ofNullable(image));
+        AuditNote.comment(request, begun.pull().image());
+        AuditNote.follow(request, elapsed -> outcome(services.image(instance, service).pull()));
+        return Response.accepted(begun).build();
+    }
+
+    private static Optional<AuditNote.Completion> outcome(ImageView.ImagePull pull) {
+        return Optional.ofNullable(pull)
+                .filter(one -> one.state() != ImageView.PullState.RUNNING)
+                .map(
+                        one ->
+                                new AuditNote.Completion(
+                                        one.state().name(),
+                                        Objects.toString(
+                                                one.problem(), one.image() + " " + one.id())));
     }
 
     private static Optional<NodeName> nodeName(String node) throws RefusedException {

@@ -108,7 +108,8 @@ class PeerProtocolTest {
                                 "stream /configuration-history",
                                 "stream /content-check/rows",
                                 "stream /content-check/start",
-                                "stream /service/act")),
+                                "stream /service/act",
+                                "stream /service/image")),
                 newer,
                 "Callers of a new endpoint must cope with a peer that does not know it; then list it here.");
     }

@@ -51,6 +51,7 @@ import io.understudy.node.face.GroupTree;
 import io.understudy.node.face.Groups;
 import io.understudy.node.face.HoldOrder;
 import io.understudy.node.face.HoldRequests;
+import io.understudy.node.face.ImageView;
 import io.understudy.node.face.Infos;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.Membership;
@@ -593,6 +594,21 @@ public final class RememberingNode
                 on.map(NodeName::value).orElse("alpha"),
                 lines + " lines from " + from + "\n",
                 42);
+    }
+
+    @Override
+    public ImageView image(InstanceName instance, String service) {
+        return pullImage(instance, service, Optional.empty());
+    }
+
+    @Override
+    public ImageView pullImage(InstanceName instance, String service, Optional<String> image) {
+        return new ImageView(
+                instance.value(),
+                service,
+                List.of(),
+                new ImageView.ImagePull(
+                        image.orElse("example/web:1"), ImageView.PullState.RUNNING, null, null));
     }
 
     @Override

@@ -11,7 +11,13 @@ import java.util.stream.Stream;
 final class StandbyReadiness {
 
     private static final List<String> FAULTS =
-            List.of("FAILED_HERE", "STOPPING", "VOLUME_FAILED", "ADDRESS_FAILED", "PROCESS_FAILED");
+            List.of(
+                    "FAILED_HERE",
+                    "STOPPING",
+                    "VOLUME_FAILED",
+                    "ADDRESS_FAILED",
+                    "PROCESS_FAILED",
+                    "CONTAINER_FAILED");
 
     private static final List<String> NOT_YET =
             List.of("WATCHING", "LEDGER_UNKNOWN", "COPY_BUSY", "NO_MAJORITY", "PINNED");

@@ -26,6 +26,8 @@ public enum Obstacle {
     ADDRESS_FAILED,
     /** This node cannot start processes. */
     PROCESS_FAILED,
+    /** This node lacks something that a container needs, such as its image. */
+    CONTAINER_FAILED,
     /** Stopped on purpose; an operator may say failover. */
     PARKED,
     /** Held for maintenance, and it is not this node's turn. */
@@ -59,6 +61,7 @@ public enum Obstacle {
         return switch (service) {
             case ServiceFacts.ADDRESSES -> ADDRESS_FAILED;
             case ServiceFacts.PROCESSES -> PROCESS_FAILED;
+            case ServiceFacts.CONTAINERS -> CONTAINER_FAILED;
             default -> VOLUME_FAILED;
         };
     }

@@ -38,6 +38,9 @@ public record ServiceFacts(
     /** The name of the check that this node runs the installed Java; no service can have it. */
     public static final String JAVA = "java:host";
 
+    /** The name of the check that this node could start the containers; no service can have it. */
+    public static final String CONTAINERS = "container:host";
+
     /** Refuses nulls. */
     public ServiceFacts {
         Objects.requireNonNull(name, "name");

@@ -146,7 +146,8 @@ public final class Configured {
                 Optional.empty(),
                 StartMode.AUTOMATIC,
                 ManualStop.STAY,
-                RunsOn.ACTIVE);
+                RunsOn.ACTIVE,
+                Optional.empty());
     }
 
     /** The same with the policy to stop where no majority answers. */

@@ -71,7 +71,9 @@ final class Sentinel implements AutoCloseable {
                     if [ -e "$name/cgroup.kill" ]; then
                         echo 1 >"$name/cgroup.kill"
                     else
-                        for round in 1 2 3; do kill -9 $(cat "$name/cgroup.procs"); done
+                        for round in 1 2 3; do
+                            kill -9 $(find "$name" -name cgroup.procs -exec cat {} +)
+                        done
                     fi
                     [ ! -e "$name/cgroup.freeze" ] || echo 0 >"$name/cgroup.freeze" ;;
                 group:*) mark=${name%%/*}/ ;;

@@ -100,11 +100,26 @@ public record ControlGroup(Path directory) implements Enclosure {
         }
     }
 
+    /** Removes the empty groups below it, such as those that a container engine has made. */
+    public void removeSubgroups() {
+        try (DirectoryStream<Path> below =
+                Files.newDirectoryStream(directory, Files::isDirectory)) {
+            for (Path one : below) {
+                ControlGroup subgroup = new ControlGroup(one);
+                subgroup.removeSubgroups();
+                subgroup.remove();
+            }
+        } catch (IOException | DirectoryIteratorException gone) {
+            // Then it has none.
+        }
+    }
+
     /** The directory of a unit is systemd's. */
     @Override
     public void removeWithNode() {
         Path node = directory.getParent();
         if (node.getFileName().toString().startsWith("understudy-")) {
+            removeSubgroups();
             remove();
             new ControlGroup(node).remove();
         }

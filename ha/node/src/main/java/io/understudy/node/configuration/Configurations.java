@@ -345,6 +345,7 @@ public final class Configurations {
         }
         List<Sentence> notices = new ArrayList<>(FreezeNotices.of(found));
         found.containers().forEach(container -> notices.add(notice(container)));
+        notices.addAll(ContainerNotices.of(found));
         servers.notices()
                 .forEach(
                         n ->

@@ -28,4 +28,20 @@ public interface Services {
     ServiceLogView serviceLog(
             InstanceName instance, String service, Optional<NodeName> on, int lines, long from)
             throws RefusedException;
+
+    /**
+     * Returns a container's image on each of its nodes, and the state of the latest pull.
+     *
+     * @throws RefusedException if the service is no container, or a node does not answer
+     */
+    ImageView image(InstanceName instance, String service) throws RefusedException;
+
+    /**
+     * Starts pulling an image on each node of a container, and returns at once.
+     *
+     * @param image empty: the configured one
+     * @throws RefusedException as {@link #image}, or while another image is being pulled
+     */
+    ImageView pullImage(InstanceName instance, String service, Optional<String> image)
+            throws RefusedException;
 }

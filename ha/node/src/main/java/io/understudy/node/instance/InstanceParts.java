@@ -272,6 +272,7 @@ public final class InstanceParts implements AutoCloseable {
         all.addAll(volumes.facts());
         all.addAll(addresses.facts());
         all.addAll(made.health().facts(coming.isPresent()));
+        all.addAll(made.containers().facts(configured, coming.isPresent()));
         return all;
     }
 

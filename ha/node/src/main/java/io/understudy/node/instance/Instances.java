@@ -22,6 +22,7 @@ import io.understudy.host.volume.VolumeWatch;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.VirtualAddresses;
+import io.understudy.node.container.ContainerMonitor;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.service.JdbcProber;
 import io.understudy.node.service.ServiceBodies;
@@ -73,7 +74,8 @@ public record Instances(
         HookRunner.Listener hooks,
         ServedRecord served,
         FileReplication files,
-        HostHealth health) {
+        HostHealth health,
+        ContainerMonitor containers) {
 
     /** Returns by which settings this node decides about an instance. */
     public static Settings settings(

@@ -2,6 +2,7 @@ package io.understudy.node.operate;
 
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.core.config.service.ContainerConfiguration;
 import io.understudy.core.config.service.ManualStop;
 import io.understudy.core.config.service.RunsOn;
 import io.understudy.core.config.service.ServiceConfiguration;
@@ -10,8 +11,10 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.view.LogSource;
 import io.understudy.host.volume.VolumeWatch;
+import io.understudy.node.container.ContainerImages;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.Groups;
+import io.understudy.node.face.ImageView;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ServiceLogView;
 import io.understudy.node.face.ServiceRequest;
@@ -28,10 +31,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What operators ask of single services: start, stop, the end of the log. */
+/** What operators ask of single services: start, stop, the end of the log, the image. */
 public record ServiceRequests(
         NodeConfiguration node,
         ServiceLogs logs,
+        ContainerImages images,
         ServiceForwarder forwarder,
         Status status,
         Recoveries recoveries,
@@ -149,6 +153,33 @@ public record ServiceRequests(
                         () -> NodeName.of(LogSource.of(status.view(), instance.value(), name)));
         requireNodeOf(instance, source);
         return logs.read(source, instance, log, lines, from);
+    }
+
+    @Override
+    public ImageView image(InstanceName instance, String service) throws RefusedException {
+        InstanceLoop loop = loop(instance);
+        container(loop, service);
+        return images.view(loop.parts().instance(), service);
+    }
+
+    @Override
+    public ImageView pullImage(InstanceName instance, String service, Optional<String> image)
+            throws RefusedException {
+        InstanceLoop loop = loop(instance);
+        String configured = container(loop, service).image();
+        return images.pull(loop.parts().instance(), service, image.orElse(configured));
+    }
+
+    private static ContainerConfiguration container(InstanceLoop loop, String name)
+            throws RefusedException {
+        return service(loop, name)
+                .container()
+                .orElseThrow(
+                        () ->
+                                new RefusedException(
+                                        ErrorCode.WRONG_STATE,
+                                        Phrase.of("container.other-kind", name),
+                                        Phrase.of("container.other-kind.next")));
     }
 
     private void requireNodeOf(InstanceName instance, NodeName named) throws RefusedException {

@@ -8,7 +8,10 @@ import io.understudy.core.config.service.RunsOn;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.lease.Epoch;
+import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
+import io.understudy.node.container.ContainerInspector;
+import io.understudy.node.container.ContainerSurvey;
 import io.understudy.os.process.Account;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -106,6 +109,20 @@ public record HostChecks(Children children, Path data) {
         }
     }
 
+    /** Surveys the container services of these instances; blocks some seconds at most each. */
+    List<ContainerSurvey> containers(NodeName self, List<InstanceConfiguration> instances) {
+        ContainerInspector inspector = new ContainerInspector(self, children, data, LIMIT);
+        List<ContainerSurvey> all = new ArrayList<>();
+        try {
+            for (InstanceConfiguration instance : instances) {
+                all.addAll(inspector.survey(instance));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return all;
+    }
+
     /** A service that starts a container which the guard cannot stop. */
     public record UnguardedContainer(String instance, String service, String engine) {}
 
@@ -128,7 +145,7 @@ public record HostChecks(Children children, Path data) {
             case PROCESS -> ContainerCommands.engine(String.join(" ", service.start()));
             case SYSTEMD -> ContainerCommands.engine(startCommands(service.runBy().orElseThrow()));
             case OCF -> ContainerCommands.engineOfAgent(service.runBy().orElseThrow());
-            case PROBE, USERS -> Optional.empty();
+            case PROBE, USERS, CONTAINER -> Optional.empty();
         };
     }
 
@@ -174,7 +191,7 @@ public record HostChecks(Children children, Path data) {
                 new ServiceCommands(instance.name(), instance.home(), data, children, List::of);
         commands.requirePrograms(service);
         return switch (service.kind()) {
-            case PROCESS, PROBE, USERS -> List.of();
+            case PROCESS, PROBE, USERS, CONTAINER -> List.of();
             case SYSTEMD -> {
                 Systemctl systemctl = new Systemctl(children, data);
                 systemctl.requireRunning(LIMIT);

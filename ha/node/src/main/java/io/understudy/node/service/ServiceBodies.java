@@ -96,6 +96,7 @@ public final class ServiceBodies {
                             group(service));
             case PROBE -> new WatchedBody();
             case USERS -> new UsersBody(instance, service.interval(), presence);
+            case CONTAINER -> new ContainerBody(service, commands, timers, group(service));
         };
     }
 

@@ -9,7 +9,9 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.node.NodeName;
+import io.understudy.node.container.ContainerSurvey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +40,8 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     record Told(
             List<HostChecks.Lack> lacks,
             List<HostChecks.Unfreezable> unfreezable,
-            List<HostChecks.UnguardedContainer> containers) {}
+            List<HostChecks.UnguardedContainer> containers,
+            List<ContainerSurvey> surveys) {}
 
     /**
      * What was found.
@@ -50,6 +53,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
             Map<NodeName, List<HostChecks.Lack>> lacks,
             Map<NodeName, List<HostChecks.Unfreezable>> unfreezable,
             Set<HostChecks.UnguardedContainer> containers,
+            Map<NodeName, List<ContainerSurvey>> surveys,
             Set<NodeName> notAsked) {}
 
     /** Answers for this host from now on. */
@@ -71,7 +75,8 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
         return new Told(
                 here.stream().flatMap(i -> host.lacks(i).stream()).toList(),
                 here.stream().flatMap(i -> host.unfreezable(i).stream()).toList(),
-                here.stream().flatMap(i -> host.unguardedContainers(i).stream()).toList());
+                here.stream().flatMap(i -> host.unguardedContainers(i).stream()).toList(),
+                host.containers(self, here));
     }
 
     /**
@@ -96,6 +101,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
                         new LinkedHashMap<>(),
                         new LinkedHashMap<>(),
                         new LinkedHashSet<>(),
+                        new LinkedHashMap<>(),
                         new TreeSet<>());
         if (here) {
             add(found, self, own(groups));
@@ -110,7 +116,15 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     }
 
     private static void add(Findings found, NodeName node, Told told) {
-        found.lacks().put(node, told.lacks());
+        List<ContainerSurvey> surveys = Objects.requireNonNullElse(told.surveys(), List.of());
+        List<HostChecks.Lack> lacks = new ArrayList<>(told.lacks());
+        for (ContainerSurvey survey : surveys) {
+            String field = survey.instance() + ".services[" + survey.service() + "]";
+            survey.obstacles(found.surveys())
+                    .forEach(why -> lacks.add(new HostChecks.Lack(field, why)));
+        }
+        found.lacks().put(node, lacks);
+        found.surveys().put(node, surveys);
         found.unfreezable().put(node, Objects.requireNonNullElse(told.unfreezable(), List.of()));
         found.containers().addAll(Objects.requireNonNullElse(told.containers(), List.of()));
     }

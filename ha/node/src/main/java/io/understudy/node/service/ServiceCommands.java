@@ -59,6 +59,28 @@ record ServiceCommands(
                 kind(service));
     }
 
+    /** Starts the client of a container engine, without the container's variables. */
+    Child startEngine(ServiceConfiguration service, List<String> command)
+            throws IOException, InterruptedException {
+        return children.start(
+                instance,
+                "service." + service.name(),
+                new Launch(
+                        title(service),
+                        command,
+                        Map.of(),
+                        true,
+                        data,
+                        log(service),
+                        Optional.empty()),
+                ChildKind.LEASED);
+    }
+
+    /** Returns the password files that {@link #environment} names. */
+    List<Path> passwordFiles() {
+        return databases.get().stream().flatMap(one -> one.passwordFile().stream()).toList();
+    }
+
     /** One that runs on both nodes needs no lease. */
     private static ChildKind kind(ServiceConfiguration service) {
         return service.runs() == RunsOn.BOTH ? ChildKind.BOUND : ChildKind.LEASED;
@@ -263,7 +285,8 @@ record ServiceCommands(
         }
     }
 
-    private Launch launch(ServiceConfiguration service, List<String> command, Epoch epoch) {
+    /** Returns the variables that a service gets. */
+    Map<String, String> environment(ServiceConfiguration service, Epoch epoch) {
         Map<String, String> environment =
                 new TreeMap<>(DatabaseAccess.environment(databases.get()));
         environment.put("UNDERSTUDY_INSTANCE", instance.value());
@@ -276,8 +299,17 @@ record ServiceCommands(
         healthFile(service)
                 .ifPresent(file -> environment.put("UNDERSTUDY_HEALTH_FILE", file.toString()));
         environment.putAll(service.environment());
+        return environment;
+    }
+
+    private String title(ServiceConfiguration service) {
+        return "service " + service.name() + " of instance " + instance;
+    }
+
+    private Launch launch(ServiceConfiguration service, List<String> command, Epoch epoch) {
+        Map<String, String> environment = environment(service, epoch);
         return new Launch(
-                "service " + service.name() + " of instance " + instance,
+                title(service),
                 BundledCommand.resolve(command, environment),
                 environment,
                 true,

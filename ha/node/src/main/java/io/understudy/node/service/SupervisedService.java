@@ -467,7 +467,7 @@ final class SupervisedService {
     /** Returns whether its process lives, has had all the time for a start, and does not work. */
     private boolean staysUnresponsive() {
         long allowed = Math.max(versions.timers().startLimit().toNanos(), RETRY.toNanos());
-        return versions.kind() == ServiceKind.PROCESS
+        return (versions.kind() == ServiceKind.PROCESS || versions.kind() == ServiceKind.CONTAINER)
                 && configuration().restarts() > 0
                 && isUnresponsive()
                 && failedProbe - launched >= allowed;

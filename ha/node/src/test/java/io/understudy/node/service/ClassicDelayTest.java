@@ -45,7 +45,8 @@ class ClassicDelayTest {
                                 Optional.empty(),
                                 StartMode.AUTOMATIC,
                                 ManualStop.values()[0],
-                                RunsOn.ACTIVE),
+                                RunsOn.ACTIVE,
+                                Optional.empty()),
                         body,
                         Timers.CLASSIC);
         body.start(new Epoch(2));

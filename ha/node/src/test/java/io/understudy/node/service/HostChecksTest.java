@@ -117,7 +117,8 @@ class HostChecksTest {
                 Optional.empty(),
                 StartMode.AUTOMATIC,
                 ManualStop.STAY,
-                RunsOn.ACTIVE);
+                RunsOn.ACTIVE,
+                Optional.empty());
     }
 
     /** Asks an agent that offers {@code actions} and does as {@code script} says. */

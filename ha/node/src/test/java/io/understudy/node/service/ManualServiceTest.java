@@ -82,7 +82,8 @@ class ManualServiceTest {
                 Optional.of(List.of(after)),
                 mode,
                 manualStop,
-                RunsOn.ACTIVE);
+                RunsOn.ACTIVE,
+                Optional.empty());
     }
 
     private void run(ServiceConfiguration... services) throws Exception {

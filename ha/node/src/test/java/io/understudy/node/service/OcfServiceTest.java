@@ -157,7 +157,8 @@ class OcfServiceTest {
                 Optional.empty(),
                 StartMode.AUTOMATIC,
                 ManualStop.STAY,
-                RunsOn.ACTIVE);
+                RunsOn.ACTIVE,
+                Optional.empty());
     }
 
     private Map<String, String> pid() {

@@ -71,7 +71,8 @@ class RealAgentTest {
                         Optional.empty(),
                         StartMode.AUTOMATIC,
                         ManualStop.STAY,
-                        RunsOn.ACTIVE);
+                        RunsOn.ACTIVE,
+                        Optional.empty());
         try (Spawner spawner = new Spawner()) {
             OcfBody body =
                     new OcfBody(

@@ -57,7 +57,8 @@ class ServiceOnBothNodesTest {
                 Optional.empty(),
                 StartMode.AUTOMATIC,
                 ManualStop.STAY,
-                runs);
+                runs,
+                Optional.empty());
     }
 
     @Test

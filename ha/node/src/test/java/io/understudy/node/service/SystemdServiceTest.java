@@ -154,7 +154,8 @@ class SystemdServiceTest {
                         Optional.empty(),
                         StartMode.AUTOMATIC,
                         ManualStop.STAY,
-                        RunsOn.ACTIVE);
+                        RunsOn.ACTIVE,
+                        Optional.empty());
         return new SystemdBody(
                 service,
                 new ServiceCommands(

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,37 @@ class ServiceActCommandTest {
         System.arraycopy(new String[] {"service", action, "nms", "web"}, 0, all, 0, 4);
         System.arraycopy(more, 0, all, 4, more.length);
         return terminal.run(all);
+    }
+
+    private int pull(String outcome, String... more) {
+        String path = "/api/v1/instances/nms/services/web/";
+        String view =
+                """
+                {"nodes": [{"node": "alpha"}, {"node": "beta"}],
+                 "pull": {"image": "nms:2", "state": "%s", "id": "0123456789abcdef", "problem": "denied"}}\
+                """;
+        node.answers("POST " + path + "pull", 202, view.formatted("RUNNING"));
+        node.answers("GET " + path + "image", 200, view.formatted(outcome));
+        return terminal.run(
+                Stream.concat(Stream.of("service", "pull", "nms", "web"), Stream.of(more))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void aPullIsDoneWhenBothNodesHaveTheImage() {
+        assertEquals(ExitCode.DONE, pull("DONE"), terminal.err());
+        assertTrue(terminal.out().contains("nms:2 is 0123456789ab on alpha, beta"), terminal.out());
+    }
+
+    @Test
+    void aPullThatFailsEndsWithItsReason() {
+        assertEquals(ExitCode.FAILED, pull("FAILED"));
+        assertTrue(terminal.err().contains("The pull failed: denied"), terminal.err());
+    }
+
+    @Test
+    void aPullThatTakesLongerThanToldIsInProgress() {
+        assertEquals(ExitCode.IN_PROGRESS, pull("RUNNING", "--wait", "100ms"));
     }
 
     @Test

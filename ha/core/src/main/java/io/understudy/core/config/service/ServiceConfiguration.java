@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param parameters of the agent; empty for the other kinds
  * @param start the command, without a shell; only for {@link ServiceKind#PROCESS}
  * @param stop the stop command; if empty, SIGTERM and after the stop timeout SIGKILL
- * @param environment added to the environment of {@code start} and {@code stop}
+ * @param environment added to the environment of its commands or its container
  * @param probe the health check, in addition to that of its kind
  * @param interval the time between health checks
  * @param critical whether its failure causes a failover
@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param mode when it is started
  * @param manualStop what happens when it is stopped manually
  * @param runs the nodes on which it runs
+ * @param container only for {@link ServiceKind#CONTAINER}
  */
 public record ServiceConfiguration(
         String name,
@@ -43,7 +44,8 @@ public record ServiceConfiguration(
         Optional<List<String>> after,
         StartMode mode,
         ManualStop manualStop,
-        RunsOn runs) {
+        RunsOn runs,
+        Optional<ContainerConfiguration> container) {
 
     public ServiceConfiguration {
         parameters = Map.copyOf(parameters);

@@ -1,5 +1,6 @@
 package io.understudy.core.config.service;
 
+import static io.understudy.core.config.service.ServiceKind.CONTAINER;
 import static io.understudy.core.config.service.ServiceKind.OCF;
 import static io.understudy.core.config.service.ServiceKind.PROBE;
 import static io.understudy.core.config.service.ServiceKind.PROCESS;
@@ -65,9 +66,10 @@ public final class ServiceKeys {
         List<String> stop =
                 keys.rare("stop", ValueType.COMMAND, List.of(), s -> s.stop())
                         .atStart("SIGTERM", "asks such a service to stop");
+        Optional<ContainerConfiguration> container = ContainerKeys.container(keys);
         Map<String, String> environment =
                 keys.rare("environment", ValueType.VARIABLES, Map.of(), s -> s.environment())
-                        .atStart("none", "added to the environment of `start` and `stop`");
+                        .atStart("none", "variables for `start` and `stop`, or for the container");
         Probe probe =
                 keys.rare("probe", ProbeKeys.KIND, new Probe.Alive(), s -> s.probe())
                         .describe("the process is running", "its health check");
@@ -118,7 +120,8 @@ public final class ServiceKeys {
                 after,
                 mode,
                 manualStop,
-                runs);
+                runs,
+                container);
     }
 
     /** Returns the keys whose change needs a restart of the service. */
@@ -150,17 +153,27 @@ public final class ServiceKeys {
             case OCF -> need(section, "agent", Phrase.of("write-agent", "ocf:heartbeat:nginx"));
             case PROBE -> need(section, "probe", Phrase.of("write-probe", ProbeKeys.FORMS));
             case USERS -> {}
+            case CONTAINER -> {
+                need(section, "image", Phrase.of("container.write-image"));
+                ContainerKeys.checkEnvironment(section, service);
+            }
         }
         if (service.kind() != PROBE && service.probe() instanceof Probe.Volume) {
             section.report("probe", Phrase.of("is-volume"), Phrase.of("write-probe-service"));
         }
-        only(section, service.kind(), List.of(PROCESS), "start", "stop", "environment");
+        only(section, service.kind(), List.of(PROCESS), "start", "stop");
+        only(section, service.kind(), List.of(PROCESS, CONTAINER), "environment");
+        only(
+                section,
+                service.kind(),
+                List.of(CONTAINER),
+                ContainerKeys.NAMES.toArray(String[]::new));
         only(section, service.kind(), List.of(SYSTEMD), "unit");
         only(section, service.kind(), List.of(OCF), "agent", "parameters");
         if (service.runs() == RunsOn.BOTH) {
             checkBoth(section, service);
         }
-        List<ServiceKind> started = List.of(PROCESS, SYSTEMD, OCF, ServiceKind.USERS);
+        List<ServiceKind> started = List.of(PROCESS, SYSTEMD, OCF, ServiceKind.USERS, CONTAINER);
         only(section, service.kind(), started, "restarts", "mode", "manualStop");
     }
 

@@ -14,7 +14,9 @@ public enum ServiceKind {
      * The users who are homed at the instance; the presence server of the node that serves takes
      * them.
      */
-    USERS;
+    USERS,
+    /** A container that Podman or Docker runs in a control group of the node. */
+    CONTAINER;
 
     /** Returns whether something is started for such a service. */
     public boolean isStarted() {

@@ -1,0 +1,315 @@
+package io.understudy.systemtests;
+
+import static io.understudy.systemtests.BareHosts.CLIENT;
+import static io.understudy.systemtests.ContainerHosts.IMAGE;
+import static io.understudy.systemtests.Layout.ALPHA;
+import static io.understudy.systemtests.Layout.BETA;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** docs/containers.md on two servers with the real engines, and then its checks and its lease. */
+@Tag("system")
+@Tag("slow")
+@Order(16)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class ContainersGuideIT {
+
+    private static final String GET = "curl -fsS --max-time 2 http://10.77.0.100:8000/";
+    private static final String ALARMS = "understudy alarms --all --json";
+    private static final String STOP_APP_SERVER =
+            "kill -STOP $(pgrep -x java -P $(systemctl show --value -p MainPID understudy-node))";
+    private static final String DOCKERD = " $(systemctl show --value -p MainPID docker)";
+
+    /** The same service with every key, a database, and a volume in which it logs the time. */
+    private static final String ALL_KEYS =
+            """
+            cat >> site.yaml <<'END'
+                    command: [sh, -c, 'echo "$(id -u) $A $B $(cat $UNDERSTUDY_DATABASE_1_PASSWORD_FILE)"
+                      > /ticks/seen; exec /serve']
+                    user: "1234:1234"
+                    environment: { A: 'from $group' }
+                    environment-file: /etc/site.env
+                    options: [--read-only, --cap-drop=ALL]
+                databases:
+                  - { name: site, engine: postgresql }
+            END
+            sed -i 's|html:/data"|&, "/var/ticks:/ticks"|; s/name: site$/name: app/' site.yaml
+            """;
+
+    private GuidePair pair;
+    private BareHosts hosts;
+    private ContainerHosts engines;
+    private String instance = "site";
+
+    @Test
+    void podman() throws Exception {
+        test("podman");
+    }
+
+    @Test
+    void docker() throws Exception {
+        test("docker");
+    }
+
+    private void test(String engine) throws Exception {
+        ContainerHosts.obstacle().ifPresent(Assumptions::abort);
+        try (GuidePair made = GuidePair.on(BareHosts.makeTwoServers())) {
+            pair = made;
+            hosts = pair.hosts();
+            engines = new ContainerHosts(hosts, engine);
+            engines.install();
+            installPair();
+
+            followTheGuide();
+            aMissingImageIsRefusedAndMakesTheStandbyUnready();
+            aDifferentImageIsRefusedAndRaisesAnAlarm();
+            aRestartPolicyIsRefusedAndRaisesAnAlarm();
+            everyKeyReachesTheContainer();
+            aKilledClientOrContainerIsRestarted();
+            aNetworkOutageFreezesAndResumesIt();
+            aHungAppServerSilencesItBeforeTheStandbyStarts(ALPHA, BETA);
+            aHungAppServerSilencesItBeforeTheStandbyStarts(BETA, ALPHA);
+            aStartInFlightNeverRunsAfterTheLease(ALPHA, BETA);
+            aStartInFlightNeverRunsAfterTheLease(BETA, ALPHA);
+            itStaysDownAfterAReboot();
+        }
+    }
+
+    private void installPair() throws IOException, InterruptedException {
+        for (String node : Layout.NODES) {
+            hosts.download(node, BuiltPackages.debs());
+            hosts.type(node, "apt install -y /tmp/understudy_*.deb");
+        }
+        pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
+        pair.typeSetup(BETA, "understudy join CODE");
+        pair.awaitSetup();
+    }
+
+    private void followTheGuide() throws IOException {
+        BareHosts.Typist typist =
+                (host, lines) -> {
+                    if (lines.contains("switchover")) {
+                        awaitActive(ALPHA);
+                    }
+                    hosts.type(host, lines.replace("podman", engines.engine()));
+                };
+        pair.follow("containers.md", "Example: a web site", typist);
+        assertEquals("Hello", hosts.type(CLIENT, GET));
+        assertContains(
+                "stopped in order", hosts.type(BETA, "understudy log site web --node alpha"));
+        assertEquals("", engines.run(ALPHA, "ps --quiet"));
+
+        pair.follow("containers.md", "Update the image", typist);
+        assertContains("version 2 on beta", hosts.type(ALPHA, "understudy log site web"));
+        pair.awaitOutput(BETA, "understudy status --services", "CPU [0-9.]+ %, memory [0-9.]+ .iB");
+        pair.awaitOutput(ALPHA, "understudy audit --json", "Pulled the image of web of site");
+        awaitActive(BETA);
+    }
+
+    private void aMissingImageIsRefusedAndMakesTheStandbyUnready() {
+        engines.run(ALPHA, "rmi " + IMAGE + ":2");
+        assertRefused("apply -f site.yaml", "on alpha: the image " + IMAGE + ":2 is missing");
+        pair.awaitOutput(BETA, ALARMS, "CONTAINER_NOT_READY");
+        pair.awaitOutput(BETA, "understudy status", "container:host");
+        assertRefused("switchover site --wait 30s", "PEER_NOT_READY");
+        assertEquals("Hello", hosts.type(CLIENT, GET));
+
+        assertRefused("service pull site web --image " + IMAGE + ":none", "manifest unknown");
+        assertRefused("service pull site web --image=--all-tags", "the name of an image");
+        hosts.type(BETA, "understudy service pull site web");
+        awaitNoAlarm();
+    }
+
+    private void aDifferentImageIsRefusedAndRaisesAnAlarm() {
+        engines.publish("2", "2.1");
+        engines.run(ALPHA, "pull " + IMAGE + ":2");
+        assertRefused("apply -f site.yaml", "has the ID");
+        pair.awaitOutput(BETA, ALARMS, "CONTAINER_IMAGE_DIFFERS");
+
+        hosts.type(ALPHA, "understudy service pull site web");
+        pair.awaitOutput(ALPHA, ALARMS, "CONTAINER_IMAGE_PENDING");
+        hosts.type(ALPHA, "understudy service restart site web --node beta");
+        assertContains("version 2.1 on beta", hosts.type(ALPHA, "understudy log site web"));
+        awaitNoAlarm();
+    }
+
+    private void aRestartPolicyIsRefusedAndRaisesAnAlarm() {
+        hosts.type(ALPHA, "(cat site.yaml; echo '        options: [--restart=always]') > bad.yaml");
+        assertRefused("apply -f bad.yaml", "a restart policy would start the container");
+
+        engines.run(
+                BETA,
+                "create --name former --restart always --network host -v /srv/site/html:/data "
+                        + IMAGE
+                        + ":1");
+        assertRefused("apply -f site.yaml", "on beta: the container former");
+        pair.awaitOutput(ALPHA, ALARMS, "CONTAINER_STARTS_AT_BOOT");
+        engines.run(BETA, "rm --force former");
+        awaitNoAlarm();
+    }
+
+    /** An existing instance gets no database, so another one replaces it. */
+    private void everyKeyReachesTheContainer() {
+        for (String node : Layout.NODES) {
+            hosts.type(
+                    node,
+                    """
+                    mkdir -m 777 /var/ticks
+                    printf '\\357\\273\\277B="from file"\\r\\nA=replaced\\r\\n' > /etc/site.env
+                    """);
+        }
+        hosts.type(
+                ALPHA, ALL_KEYS + "sed -i '/files:/d; /path:/d; s|/data\"|/data:ro\"|' site.yaml");
+        assertContains(
+                "not replicated: /var/ticks.",
+                flat(hosts.type(ALPHA, "understudy apply -f site.yaml --yes")));
+        instance = "app";
+        awaitActive(ALPHA);
+        String password = hosts.type(ALPHA, "cat /var/lib/understudy/databases/app/site/password");
+        assertEquals(
+                "1234 from $group \"from file\" " + password,
+                hosts.type(ALPHA, "cat /var/ticks/seen"));
+    }
+
+    private void aKilledClientOrContainerIsRestarted() {
+        String first = pid(ALPHA);
+        hosts.type(
+                ALPHA,
+                "kill -KILL $(pgrep -f '^%s run .*--name=understudy')".formatted(engines.engine()));
+        pair.awaitOutput(ALPHA, "test -e /proc/" + first + " || echo gone", "gone");
+        awaitActive(ALPHA);
+
+        String second = pid(ALPHA);
+        engines.run(ALPHA, "kill understudy.alpha.app.web");
+        awaitActive(ALPHA);
+        assertNotEquals(second, pid(ALPHA));
+    }
+
+    /** On a busy host the kernel may need more than 50 ms to freeze, and the guard then kills. */
+    private void aNetworkOutageFreezesAndResumesIt() {
+        for (int attempt = 1; ; attempt++) {
+            String before = pid(ALPHA);
+            hosts.lab().dropAll();
+            pair.awaitOutput(
+                    ALPHA,
+                    "cat /sys/fs/cgroup$(sed -n 's/^0:://p' /proc/%s/cgroup)/cgroup.events"
+                            .formatted(before),
+                    "frozen 1|No such file");
+            double frozenAt = lastTick(ALPHA);
+            Await.pass(Duration.ofSeconds(1));
+            assertEquals(frozenAt, lastTick(ALPHA));
+
+            hosts.lab().pass();
+            awaitActive(ALPHA);
+            if (before.equals(pid(ALPHA))) {
+                assertTrue(lastTick(ALPHA) > frozenAt);
+                return;
+            }
+            assertTrue(attempt < 3, "it is killed instead of frozen");
+        }
+    }
+
+    /** Docker's daemon hangs as well. */
+    private void aHungAppServerSilencesItBeforeTheStandbyStarts(String active, String standby) {
+        hosts.type(standby, "rm -f /var/ticks/log");
+        if (engines.isDocker()) {
+            hosts.type(active, "kill -STOP" + DOCKERD);
+        }
+        hosts.type(active, STOP_APP_SERVER);
+
+        double firstOnStandby = awaitFirstTick(standby);
+        if (engines.isDocker()) {
+            hosts.type(active, "kill -CONT" + DOCKERD);
+        }
+        awaitActive(standby);
+        assertTrue(lastTick(active) < firstOnStandby, active + " ran beside " + standby);
+        // A killed container does not stay in the engine's list.
+        pair.awaitOutput(active, engines.engine() + " ps --all --quiet | wc -l", "^0$");
+    }
+
+    /** The runtime gets to create the container only when the other node serves. */
+    private void aStartInFlightNeverRunsAfterTheLease(String active, String standby) {
+        hosts.type(standby, "rm -f /var/ticks/log");
+        hosts.type(
+                active,
+                """
+                rm -f /run/held /run/created; touch /run/hold
+                understudy service restart app web --wait 0s
+                timeout 60 sh -c 'until [ -e /run/held ]; do sleep 0.05; done'
+                """
+                        + STOP_APP_SERVER);
+
+        double firstOnStandby = awaitFirstTick(standby);
+        hosts.type(active, "rm /run/hold");
+        if (engines.isDocker()) {
+            pair.awaitOutput(active, "cat /run/created", "^\\d+$");
+        }
+        awaitActive(standby);
+        assertTrue(lastTick(active) < firstOnStandby, active + " ran beside " + standby);
+    }
+
+    private void itStaysDownAfterAReboot() throws IOException {
+        hosts.type(BETA, "rm -f /var/ticks/log");
+        engines.powerCycle(ALPHA);
+
+        double firstOnStandby = awaitFirstTick(BETA);
+        assertEquals("", engines.run(ALPHA, "ps --quiet"));
+        assertTrue(lastTick(ALPHA) < firstOnStandby);
+    }
+
+    private double awaitFirstTick(String node) {
+        pair.awaitOutput(node, "head -n 1 /var/ticks/log", "^[0-9.]+$");
+        return Double.parseDouble(hosts.type(node, "head -n 1 /var/ticks/log"));
+    }
+
+    /** The hosts share the kernel's clock. */
+    private double lastTick(String node) {
+        return Double.parseDouble(hosts.type(node, "tail -n 1 /var/ticks/log"));
+    }
+
+    private String pid(String node) {
+        return engines.run(node, "inspect -f '{{.State.Pid}}' understudy." + node + ".app.web");
+    }
+
+    /** Reads REST, because a recent restart of the container stays in the headline. */
+    private void awaitActive(String active) {
+        for (String node : Layout.NODES) {
+            pair.awaitOutput(
+                    node,
+                    GuidePair.curl(node, "cluster"),
+                    "(?s)^(?=.*\"active\":\"%s\")(?=.*\"promotable\":true)(?=.*\"name\":\"%s\")"
+                            .formatted(active, instance));
+        }
+        pair.awaitOutput(CLIENT, GET + " -o /dev/null -w '%{http_code}'", "\\b(200|404)$");
+    }
+
+    private void awaitNoAlarm() {
+        pair.awaitOutput(ALPHA, "understudy status", "alpha is in sync and ready for failback");
+        pair.awaitOutput(ALPHA, ALARMS + " | grep -c CONTAINER_", "^0$");
+    }
+
+    private void assertRefused(String command, String reason) {
+        Command refused = hosts.at(ALPHA).type("understudy " + command);
+        assertFalse(refused.status() == 0, refused.output());
+        assertContains(reason, flat(refused.output()));
+    }
+
+    private static String flat(String output) {
+        return output.replaceAll("\\s+", " ");
+    }
+
+    private static void assertContains(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+    }
+}
