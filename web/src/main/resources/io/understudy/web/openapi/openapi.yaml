@@ -3220,6 +3220,36 @@ paths:
                 $ref: "#/components/schemas/Relogin"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/instances/{name}/services/{service}/image:
+    get:
+      tags:
+      - "instances"
+      operationId: "serviceImage"
+      summary: "Get a container's image on each node, and the state of the latest pull"
+      x-permission: "configuration.read"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      - name: "service"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "The images"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImageView"
+        "409":
+          description: "The service is no container, or a node does not answer"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/instances/{name}/services/{service}/log:
     get:
       tags:
@@ -3262,6 +3292,41 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ServiceLogView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/instances/{name}/services/{service}/pull:
+    post:
+      tags:
+      - "instances"
+      operationId: "servicePull"
+      summary: "Pull a container's image on both nodes"
+      description: "Pulls `image`, by default the configured one. The running container is not restarted. `GET .../image` shows the progress."
+      x-permission: "configuration.commands"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      - name: "service"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      - name: "image"
+        in: "query"
+        schema:
+          type: "string"
+      responses:
+        "202":
+          description: "Started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImageView"
+        "409":
+          description: "The service is no container, or a node does not answer, or another pull is running"
+          $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/instances/{name}/services/{service}/restart:
@@ -10082,6 +10147,69 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/HazelcastView"
+    ImageNodeImage:
+      type: "object"
+      properties:
+        node:
+          type:
+          - "string"
+          - "null"
+        image:
+          type:
+          - "string"
+          - "null"
+        id:
+          type:
+          - "string"
+          - "null"
+    ImagePull:
+      type: "object"
+      properties:
+        image:
+          type:
+          - "string"
+          - "null"
+        state:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ImagePullState"
+        id:
+          type:
+          - "string"
+          - "null"
+        problem:
+          type:
+          - "string"
+          - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+    ImagePullState:
+      type: "string"
+      enum:
+      - "RUNNING"
+      - "DONE"
+      - "FAILED"
+    ImageView:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        service:
+          type:
+          - "string"
+          - "null"
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ImageNodeImage"
+        pull:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ImagePull"
     ImportJobState:
       type: "string"
       enum:
