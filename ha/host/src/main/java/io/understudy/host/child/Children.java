@@ -37,6 +37,9 @@ public final class Children {
 
     private static final Duration LEFT_LIMIT = Duration.ofSeconds(1);
 
+    /** As long as the node's systemd unit waits for a guard that hangs. */
+    private static final Duration GUARD_LIMIT = Duration.ofSeconds(10);
+
     private final ChildRecords records;
     private final Spawner spawner;
     private final GuardLink guard;
@@ -88,7 +91,7 @@ public final class Children {
      */
     public Child start(InstanceName instance, String key, Launch launch, ChildKind kind)
             throws IOException, InterruptedException {
-        requireGuard(Phrase.of("host.not-started", launch.name()));
+        awaitGuard(instance, Phrase.of("host.not-started", launch.name()));
         endLeftover(instance, key);
         EnclosureUse use = use(instance, key);
         Child child;
@@ -220,6 +223,9 @@ public final class Children {
             use.commandBegins();
             use.prepare(enclosures.make(use.instance(), key), kind);
         }
+        if (kind == ChildKind.LEASED && guard.guarded()) {
+            awaitGuard(use.instance(), Phrase.of("host.not-started", launch.name()));
+        }
         return spawner.run(launch, use.enclosure(), "", limit);
     }
 
@@ -284,8 +290,9 @@ public final class Children {
      *
      * @throws IOException if a guard is required and lost: then nothing may be started in it
      */
-    public void hold(InstanceName instance, ControlGroup group) throws IOException {
-        requireGuard(Phrase.of("host.nothing-started", group.directory()));
+    public void hold(InstanceName instance, ControlGroup group)
+            throws IOException, InterruptedException {
+        awaitGuard(instance, Phrase.of("host.nothing-started", group.directory()));
         guard.group(instance, group.name(), ChildKind.LEASED);
     }
 
@@ -322,6 +329,17 @@ public final class Children {
                 instance);
         if (!ProcessTree.kill(left.get())) {
             throw new PhrasedIOException("host.leftover-alive", left.get().pid(), key, instance);
+        }
+    }
+
+    /** Returns when the guard knows the instance's present tenure; usually at once. */
+    private void awaitGuard(InstanceName instance, Phrase without)
+            throws IOException, InterruptedException {
+        Optional<GuardedLeases> leases = guard.leases();
+        boolean caughtUp = leases.isEmpty() || leases.get().awaitCaughtUp(instance, GUARD_LIMIT);
+        requireGuard(without);
+        if (!caughtUp) {
+            throw new PhrasedIOException("host.guard-late", without, GUARD_LIMIT.toSeconds());
         }
     }
 

@@ -209,11 +209,13 @@ public final class GuardLink implements AutoCloseable {
         // 0 is the protocol's word for "no lease".
         long nanos = validUntil.nanos() == 0 ? 1 : validUntil.nanos();
         sendSoon("lease " + instance + " " + epoch + " " + nanos);
+        leases.ifPresent(told -> told.leaseSent(instance, epoch));
     }
 
     /** The instance's leased children may not live: it has no lease here. */
     public void noLease(InstanceName instance, Epoch epoch) {
         sendSoon("lease " + instance + " " + epoch + " 0");
+        leases.ifPresent(told -> told.tenureEnded(instance));
     }
 
     /**

@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,9 +37,16 @@ public final class GuardedLeases {
 
     private static final long POLL_MILLIS = 3;
 
+    private static final Duration LOST_CHECK = Duration.ofMillis(100);
+
     private final GuardLink link;
     private final GuardAnswers answers;
     private final Map<InstanceName, Moment> deadlines = new HashMap<>();
+    private final Map<InstanceName, Epoch> tenures = new ConcurrentHashMap<>();
+
+    /** A token for each instance's latest change of tenure that the guard may not have read. */
+    private final Map<InstanceName, Object> unconfirmed = new ConcurrentHashMap<>();
+
     private Map<NodeName, String> voters = Map.of();
     private Moment nextQuestion = now();
     private volatile Moment silentUntil = now();
@@ -66,6 +75,7 @@ public final class GuardedLeases {
         while (true) {
             Optional<FreezeStatus> status =
                     ask(id -> "freeze " + id + " " + instance, USUAL).map(FreezeStatus::valueOf);
+            tenureEnded(instance);
             if (!status.equals(Optional.of(FreezeStatus.FREEZING))) {
                 return status.equals(Optional.of(FreezeStatus.FROZEN));
             }
@@ -82,6 +92,62 @@ public final class GuardedLeases {
     /** Has the instance's processes killed if they are frozen. */
     public void discard(InstanceName instance) {
         link.sendSoon("discard " + instance);
+        tenureEnded(instance);
+    }
+
+    /** Notes that a lease was sent. */
+    void leaseSent(InstanceName instance, Epoch epoch) {
+        if (!epoch.equals(tenures.put(instance, epoch))) {
+            unconfirmed.put(instance, new Object());
+        }
+    }
+
+    /** Notes that a line was sent which freezes or kills the instance's processes. */
+    void tenureEnded(InstanceName instance) {
+        tenures.remove(instance);
+        unconfirmed.put(instance, new Object());
+    }
+
+    /**
+     * Waits until the guard has read the instance's latest change of tenure. A guard that is behind
+     * would apply the end of the earlier tenure to a process that is started now.
+     *
+     * @return false if it has not within {@code limit}, or is lost
+     */
+    boolean awaitCaughtUp(InstanceName instance, Duration limit) throws InterruptedException {
+        Object change = unconfirmed.get(instance);
+        if (change == null) {
+            return true;
+        }
+        Moment began = now();
+        boolean answered = roundTrip(began.plus(limit));
+        if (answered && now().isAfter(began.plus(AT_DEADLINE))) {
+            // The renewals that were sent meanwhile are behind the first question.
+            answered = roundTrip(now().plus(limit));
+        }
+        if (answered) {
+            unconfirmed.remove(instance, change);
+        }
+        return answered;
+    }
+
+    /** The guard obeys lines in order, so any answer shows that it has obeyed all before. */
+    private boolean roundTrip(Moment end) throws InterruptedException {
+        CountDownLatch answered = new CountDownLatch(1);
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        answer.thenRun(answered::countDown);
+        long id = answers.expect(answer);
+        try {
+            link.sendSoon("deadlines " + id);
+            while (link.guarded() && now().isBefore(end)) {
+                if (answered.await(LOST_CHECK.toNanos(), TimeUnit.NANOSECONDS)) {
+                    return true;
+                }
+            }
+            return answer.isDone();
+        } finally {
+            answers.forget(id);
+        }
     }
 
     /**

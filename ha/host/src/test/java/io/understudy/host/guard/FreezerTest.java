@@ -8,18 +8,28 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.time.Moment;
 import io.understudy.host.Wait;
+import io.understudy.host.child.Children;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.GuardedLeases;
 import io.understudy.host.port.HostPorts;
+import io.understudy.host.process.Child;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.ControlGroup;
+import io.understudy.host.process.EnclosureMaker;
+import io.understudy.host.process.Launch;
+import io.understudy.host.process.Spawner;
 import io.understudy.os.process.ProcessId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -209,6 +219,51 @@ class FreezerTest {
         assertFalse(leases.freeze(NMS));
 
         assertTrue(service.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    @Test
+    void aStarvedGuardDoesNotApplyAnOldFreezeToTheNextStart() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        Semaphore starving = new Semaphore(0);
+        try (Spawner spawner = new Spawner()) {
+            Children children =
+                    new Children(
+                            directory,
+                            spawner,
+                            link,
+                            new EnclosureMaker("test", Optional.of(group.directory().getParent())));
+            Launch launch =
+                    new Launch(
+                            "web",
+                            List.of("sleep", "100"),
+                            Map.of(),
+                            false,
+                            directory,
+                            directory.resolve("log"),
+                            Optional.empty());
+            threads.execute(() -> guard.noted(starving::acquireUninterruptibly));
+            Wait.until("the guard stands still", LIMIT, starving::hasQueuedThreads);
+
+            assertFalse(leases.freeze(NMS));
+            leases.discard(NMS);
+            assertTrue(group.kill(LIMIT));
+            lease(2, LONG);
+            Future<Child> next =
+                    threads.submit(() -> children.start(NMS, "web", launch, ChildKind.LEASED));
+            // Time for a start that does not wait for the guard.
+            TimeUnit.MILLISECONDS.sleep(500);
+            starving.release();
+
+            Child started = next.get();
+            assertFalse(started.awaitEnd(Duration.ofMillis(500)), "the guard has killed it");
+            assertTrue(group.isRunning());
+
+            lease(2, Duration.ofMillis(50));
+            Wait.until("the new lease binds it", LIMIT, () -> !group.isRunning());
+        } finally {
+            starving.release();
+            threads.shutdownNow();
+        }
     }
 
     @Test

@@ -118,7 +118,7 @@ record ServiceCommands(
     }
 
     /** The guard holds what lives in {@code group} to the lease from now on. */
-    void hold(ControlGroup group) throws IOException {
+    void hold(ControlGroup group) throws IOException, InterruptedException {
         children.hold(instance, group);
     }
 

@@ -86,7 +86,7 @@ final class SystemdBody implements ServiceBody {
         return seen.hasExited() && !group.map(ControlGroup::populated).orElse(false);
     }
 
-    private void hold(String path) throws IOException {
+    private void hold(String path) throws IOException, InterruptedException {
         ControlGroup now = new ControlGroup(mount.resolve(path.replaceFirst("^/+", "")));
         if (!group.equals(Optional.of(now))) {
             group = Optional.of(now);
