@@ -12,6 +12,9 @@ import io.understudy.node.address.AddressChecks;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.configuration.FeatureChecks;
 import io.understudy.node.configuration.LinkNotices;
+import io.understudy.node.container.ContainerAlarms;
+import io.understudy.node.container.ContainerImages;
+import io.understudy.node.container.ContainerMonitor;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.HostHealth;
 import io.understudy.node.instance.Instances;
@@ -43,7 +46,8 @@ record HostSubsystem(
         AddressWatch addresses,
         ServedRecord served,
         Instances instances,
-        PublishChecks publishing) {
+        PublishChecks publishing,
+        ContainerImages images) {
 
     private static final System.Logger LOG = System.getLogger(HostSubsystem.class.getName());
 
@@ -102,6 +106,17 @@ record HostSubsystem(
         ServedRecord served = new ServedRecord(context.data().resolve("served"));
         ScheduledExecutorService healthThread = Threads.scheduler("understudy-host-health");
         resources.add(healthThread::shutdownNow);
+        ContainerMonitor containers =
+                new ContainerMonitor(
+                        node.name(), children, context.data(), cluster.configurations()::groups);
+        ContainerImages images =
+                resources.add(
+                        new ContainerImages(
+                                node.name(),
+                                children,
+                                containers,
+                                cluster.server(),
+                                cluster.client()));
         Instances instances =
                 new Instances(
                         node,
@@ -124,7 +139,8 @@ record HostSubsystem(
                                 context.wall(),
                                 context.nanos()),
                         HostHealth.start(spawner, healthThread),
-                        publishThreads);
+                        publishThreads,
+                        containers);
         PublishChecks publishing =
                 new PublishChecks(
                         new Publishers(node, instances.hooks(node.name()), publishThreads),
@@ -136,7 +152,7 @@ record HostSubsystem(
                         new FeatureChecks(node.name(), cluster.server(), cluster.client()),
                         publishing,
                         new LinkNotices(cluster.peering()));
-        return new HostSubsystem(guard, addresses, served, instances, publishing);
+        return new HostSubsystem(guard, addresses, served, instances, publishing, images);
     }
 
     private static boolean isRouted(ClusterSubsystem cluster, IpAddress address) {
@@ -152,6 +168,10 @@ record HostSubsystem(
         AlarmChecks checks = context.checks();
         checks.register(
                 "links", CHECK_INTERVAL, () -> faults.links(cluster.peering().heartbeat().facts()));
+        checks.register(
+                "containers",
+                ContainerAlarms.INTERVAL,
+                new ContainerAlarms(context.node().name(), instances.containers(), images)::check);
         checks.register(
                 "guard",
                 CHECK_INTERVAL,

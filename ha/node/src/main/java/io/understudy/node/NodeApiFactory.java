@@ -7,7 +7,6 @@ import io.understudy.node.access.ServedRecord;
 import io.understudy.node.configuration.ConfigurationHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.Node;
-import io.understudy.node.face.Publishing;
 import io.understudy.node.face.Witnesses;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.operate.Departures;
@@ -29,12 +28,13 @@ record NodeApiFactory(
         NodeExecutors executors,
         ClusterSubsystem cluster,
         HistorySubsystem history,
+        HostSubsystem host,
         RecoverySubsystem recovery,
         StatusSubsystem status,
         SplitSubsystem splits) {
 
     /** Creates the operators' interface and registers its peer handlers. Call it once. */
-    Node createOperatorApi(Witnesses witnesses, Publishing publishing) {
+    Node createOperatorApi(Witnesses witnesses) {
         NodeConfiguration node = context.node();
         Peering peering = cluster.peering();
         Configurations configurations = cluster.configurations();
@@ -49,6 +49,7 @@ record NodeApiFactory(
                 new ServiceRequests(
                         node,
                         logs,
+                        host.images(),
                         new ServiceForwarder(cluster.client()),
                         views,
                         recovery.recoveries(),
@@ -85,7 +86,7 @@ record NodeApiFactory(
                 hosts(),
                 pairing(),
                 splits.service(),
-                publishing);
+                host.publishing());
     }
 
     /** Creates the interface for cold standby, access control and alerts. */

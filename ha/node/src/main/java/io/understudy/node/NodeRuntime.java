@@ -70,12 +70,11 @@ public final class NodeRuntime implements AutoCloseable {
 
             NodeApiFactory apis =
                     new NodeApiFactory(
-                            context, executors, cluster, history, recovery, status, splits);
+                            context, executors, cluster, history, host, recovery, status, splits);
             face =
                     apis.createOperatorApi(
                             CastingSubsystem.start(
-                                    node, context, cluster, recoveries, history.events()),
-                            host.publishing());
+                                    node, context, cluster, recoveries, history.events()));
             access = apis.createModuleApi(host.served());
             history.keepAvailability(context, access);
             history.watchCapacity(context, recoveries);

@@ -32,9 +32,10 @@ class FeatureChecksTest {
             group(
                     "[alpha, beta]",
                     "wan",
-                    "addresses: [127.63.0.100/24], publish: {routed: {addresses: [192.0.2.1]}}");
+                    "addresses: [127.63.0.100/24], publish: {routed: {addresses: [192.0.2.1]}},"
+ + " services: [{name: web, kind: container, image: web}]");
     private static final List<String> FIELDS =
-            List.of("g.timers", "nms.publish", "nms.addresses[127.63.0.100]");
+            List.of("g.timers", "nms.publish", "nms.services[web]", "nms.addresses[127.63.0.100]");
 
     @TempDir private Path directory;
     private final ResourceStack resources = new ResourceStack();

@@ -4,6 +4,8 @@ import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.ValidationContext;
+import io.understudy.core.config.service.ServiceConfiguration;
+import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.timing.Timers;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ public record FeatureUse(Feature feature, String field, String value) {
 
     /** Nodes exchange these names. */
     public enum Feature {
+        CONTAINER,
         OTHER_NETWORK,
         PUBLISH,
         REPLICATION_TIMEOUT
@@ -40,6 +43,11 @@ public record FeatureUse(Feature feature, String field, String value) {
         String prefix = instance.name() + ".";
         if (!instance.publish().isEmpty()) {
             uses.add(new FeatureUse(Feature.PUBLISH, prefix + "publish", ""));
+        }
+        for (ServiceConfiguration service : instance.services()) {
+            if (service.kind() == ServiceKind.CONTAINER) {
+                uses.add(new FeatureUse(Feature.CONTAINER, prefix + "services", service.name()));
+            }
         }
         for (ConfiguredAddress address : instance.virtualAddresses()) {
             if (!instance.publish().routes(address.address())
