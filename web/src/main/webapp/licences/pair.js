@@ -1,13 +1,14 @@
 // One licence for two servers: the nodes' hosts, what is activated on them, and which class may back which.
 
-import { closeButton, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { $, field, form, inPath, save, send } from "../page/form.js";
 import { may } from "../page/me.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { sortable } from "../page/sorting.js";
-import { t } from "../page/text.js";
+import { sortBy } from "../page/sortkey.js";
+import { number, t } from "../page/text.js";
 import { actions, bring, button, card, choice, deeds, get, keep, mark, openListing, small, table } from "../page/listing.js";
+import { contactFields, enteredContact, grantText, showIssued } from "./issued.js";
 
 const model = { all: null, issues: false, silent: null, problem: null };
 
@@ -33,10 +34,15 @@ function state(one) {
     : mark("warn", t(one.state === "ENDED" ? "licences.ENDED" : `licences.REPLACED-${one.role}`, { node: one.node, was: one.host, now, licence: one.licence }));
 }
 
+function quantity(one) {
+  return one.grants.length === 0 ? "–" : sortBy(one.quantity, h("div", {}, number(one.quantity), one.grants.length > 1 && one.grants.map((grant) => small(grantText(grant)))));
+}
+
 function activations(change) {
   return card("licences.activations",
     sortable(table(model.all.activations, "licences.no-activations", ["licences.product", (one) => [one.product, small(one.licence, "mono")]],
-      ["licences.node", (one) => [one.node, small(t(`licences.${one.role}`))]], ["licences.ends", (one) => one.ends || "–"], ["licences.state", state],
+      ["licences.node", (one) => [one.node, small(t(`licences.${one.role}`))]], ["licences.count", quantity],
+      ["licences.ends", (one) => one.ends || "–"], ["licences.state", state],
       change && ["licences.do", (one) => button("licences.remove", "deactivate", one.id)])));
 }
 
@@ -62,10 +68,12 @@ function asks(title, why, fields, now, work) {
 
 const file = () => field("ask-file", "sheet.file", { type: "file", required: true });
 
-function issued({ file: made, main, applicant, replaces, licence }) {
-  keep(made);
-  openDialog([h("h2", {}, licence), h("p", {}, t("licences.issued", { node: main.node, host: main.id })), applicant && h("p", {}, applicant),
-    replaces.length > 0 && h("p", {}, t("licences.replaces", { licences: replaces.join(", ") })), closeButton()], () => {});
+function request(node) {
+  form(t("licences.ask-for"), [h("p", {}, t("licences.ask-why")), contactFields("endUser"), contactFields("applicantContact"),
+    h("div", { class: "form" }, field("ask-applicant", "licences.applicant", { maxlength: 160 }))], t("licences.save-file"),
+  async () => keep(await send("POST", "licences/pair/host-file",
+    { node, applicant: $("ask-applicant").value, endUser: enteredContact("endUser"), applicantContact: enteredContact("applicantContact") })),
+  "ask-endUser-organisation");
 }
 
 function rule(name) {
@@ -80,11 +88,10 @@ function rule(name) {
 const act = openListing({
   title: "licences.pair-title", needs: "licences.server", model, read, contents,
   clicks: {
-    ask: (node) => asks(t("licences.ask-for"), "licences.ask-why", [field("ask-applicant", "licences.applicant", { maxlength: 160 })], "licences.save-file",
-      async () => keep(await send("POST", "licences/pair/host-file", { node, applicant: $("ask-applicant").value }))),
+    ask: request,
     issue: () => asks(t("licences.issue"), "licences.issue-why", [file(), field("ask-product", "licences.product", { required: true, maxlength: 80 }),
       field("ask-ends", "licences.ends", {}, "licences.day-hint")], "licences.make",
-    async () => issued(await bring("licences/pair/licences", { product: $("ask-product").value, ends: $("ask-ends").value }, $("ask-file").files[0]))),
+    async () => showIssued([await bring("licences/pair/licences", { product: $("ask-product").value, ends: $("ask-ends").value }, $("ask-file").files[0])])),
     activate: (node) => asks(t("licences.activate-on", { node }), "", [file(),
       choice("ask-role", "licences.as", ["MAIN", "STANDBY"].map((role) => [role, t(`licences.${role}`)]),
         model.all.activations.some((one) => one.role === "MAIN" && one.node !== node) ? "STANDBY" : "MAIN")], "licences.activate-now",

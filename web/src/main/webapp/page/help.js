@@ -26,6 +26,7 @@ const SECTIONS = {
   "index": "monitoring.html#dashboard",
   "instance": "day-by-day.html#common-tasks",
   "licences/accounts": "licences.html#from-an-account-to-a-registered-product",
+  "licences/codes": "licences.html#authorisation-codes",
   "licences/pair": "licences.html#one-licence-for-two-servers",
   "licences/registrations": "licences.html#troubleshooting",
   "licences/server": "licences.html#the-server-name",

@@ -36,6 +36,7 @@ export const GROUPS = [
     { page: "licences/registrations", title: "licences.registrations", needs: "licences.read", part: "licences" },
     { page: "licences/server", title: "licences.server-title", needs: "licences.server", part: "licences" },
     { page: "licences/pair", title: "licences.pair-title", needs: "licences.server", part: "licences" },
+    { page: "licences/codes", title: "licences.codes", needs: "licences.change", part: "licences" },
   ] },
   { title: "nav.presence", icon: "M2 2.5h12v8.5h-6.5l-3 3v-3h-2.5z", places: [
     { page: "presence/presence", title: "presence.title", needs: "presence.read", part: "presence" },

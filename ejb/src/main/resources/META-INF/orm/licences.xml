@@ -4,6 +4,8 @@
   <entity class="io.understudy.ejb.licences.account.EntitlementEntity"/>
   <entity class="io.understudy.ejb.licences.account.LicenceAccountEntity"/>
   <entity class="io.understudy.ejb.licences.account.RegistrationTokenEntity"/>
+  <entity class="io.understudy.ejb.licences.code.AuthorisationCodeEntity"/>
+  <entity class="io.understudy.ejb.licences.code.IssuedLicenceEntity"/>
   <entity class="io.understudy.ejb.licences.pair.ActivationEntity"/>
   <entity class="io.understudy.ejb.licences.pair.ClassRuleEntity"/>
   <entity class="io.understudy.ejb.licences.pair.LicensedHostEntity"/>

@@ -8,10 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.ejb.licences.LicenceBench;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.licences.BusyLicences;
+import io.understudy.web.node.Pair;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +117,86 @@ class LicencePagesTest {
 
             browser.look("licence-server");
             assertEquals(4, centre.named("Network").at("/products/0/used").asInt());
+        }
+    }
+
+    @Test
+    void aHostFileAndCodesBecomeALicenceWithAQuantity() throws Exception {
+        try (BusyLicences licences = new BusyLicences(data);
+                OpenConsole console = OpenConsole.in(data)) {
+            Browser browser = console.browser();
+            ConsoleUser user = new ConsoleUser(console.server(), browser);
+            user.visit("licences/pair.html");
+            browser.click("[data-what=ask][data-id=alpha]");
+            browser.type("<b>University</b>");
+            browser.value(
+                    "document.getElementById('ask-applicantContact-phone').value = '555 0100'");
+            browser.look("licence-request");
+            String hostFile = user.download("#ask button.main");
+
+            user.visit("licences/codes.html");
+            browser.click("[data-what=create]");
+            browser.type("NMS");
+            browser.value("document.getElementById('ask-quantity').value = 50");
+            browser.value("document.getElementById('ask-months').value = 12");
+            browser.value("document.getElementById('ask-number').value = 4");
+            browser.look("licence-codes-create");
+            browser.press(Browser.Key.ENTER);
+            shows(browser, "50 for 12 mo.");
+            browser.click("[data-what=revoke][data-id='4']");
+            browser.click("#ask button.main");
+            user.sees("tbody", "revoked");
+            List<String> codes =
+                    JSON.readTree(console.server().get("/licences/codes").body())
+                            .findValuesAsText("code");
+            assertTrue(user.download("[data-what=export]").contains(codes.get(1)));
+
+            browser.click("[data-what=redeem]");
+            chooseFile(browser, "ask-file", hostFile);
+            chooseFile(browser, "ask-sheet", "code\n" + codes.get(2));
+            browser.value(
+                    "document.getElementById('ask-codes').value = '%s'".formatted(codes.get(0)));
+            browser.click("#ask button.main");
+            shows(browser, "was revoked");
+            browser.look("licence-codes-redeem");
+            browser.value(
+                    "document.getElementById('ask-codes').value = '%s'".formatted(codes.get(3)));
+            browser.click("#ask button.main");
+            user.sees("#ask", "100 until");
+            user.sees("#ask", "<b>University</b>");
+            user.sees("#ask", "555 0100");
+            browser.look("licence-codes-issued");
+            browser.press(Browser.Key.ESCAPE);
+            user.sees("tbody", "<b>University</b>");
+            browser.look("licence-codes");
+            assertFalse(console.server().get("/audit").body().contains(codes.get(1)));
+
+            licences.server.activate("alpha", "MAIN", user.download("[data-what=download]"));
+            user.visit("licences/pair.html");
+            user.sees("[aria-label=Activations]", "100");
+            browser.look("licence-pair-quantity");
+        }
+    }
+
+    @Test
+    void pairingWarnsOfAMissingLicenceAndABrokenClassRule() throws Exception {
+        try (BusyLicences licences = new BusyLicences(data);
+                OpenConsole console = OpenConsole.in(data)) {
+            licences.server.start("beta", "machine-3", "small");
+            RestServer server = console.server();
+            server.node.members = Pair.members("HEARD");
+            server.node.groups = Pair.standAlone();
+            ConsoleUser user = new ConsoleUser(server, console.browser());
+            user.visit("pairing.html");
+            console.browser().click("#plan button.main");
+            user.sees("tr.warn[data-key=licence]", "no valid licence");
+            user.sees("tr.warn[data-key=class]", "do not let beta back alpha");
+            assertEquals(1, user.count("[data-what=pair]"), "a warning does not block");
+            console.browser().look("pairing-licences");
+
+            String paired = server.post("/groups/campus/pair", "{\"node\":\"beta\"}").body();
+            assertTrue(paired.contains("(valid on alpha: NMS; on beta: -)"), paired);
+            assertTrue(paired.contains("! beta is of class 'small'"), paired);
         }
     }
 

@@ -159,7 +159,9 @@ public final class LicenceBench extends LicenceDaemon {
     }
 
     public String hostFile(String node) throws ServiceException {
-        return bean(PairLicenceService.class).hostFile(new HostFileRequest(node, "")).text();
+        return bean(PairLicenceService.class)
+                .hostFile(new HostFileRequest(node, "", null, null))
+                .text();
     }
 
     /** Issues a licence for the product NMS. */

@@ -1,6 +1,7 @@
 package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -39,12 +40,19 @@ class LicencesGuideIT {
         pair.follow("licences.md", "From an account to a registered product");
         assertEquals(List.of("4"), reportedUse(pair));
 
+        pair.follow("licences.md", "Authorisation codes");
+
         pair.switchOver(
                 pair.request(Layout.ALPHA, "GET", "services/licences", "")
                         .get("instance")
                         .asText());
         hosts.type(BareHosts.CLIENT, "sh client.sh /var/lib/router/licence report 5");
         assertEquals(List.of("5"), reportedUse(pair));
+        String standby =
+                hosts.type(
+                        BareHosts.CLIENT,
+                        "curl -sS --cacert authority.pem https://10.77.0.100:8444/v1/activations/beta/NMS");
+        assertTrue(standby.contains("\"quantity\":200"), standby);
         hosts.type(Layout.ALPHA, "understudy disable licences --yes");
     }
 

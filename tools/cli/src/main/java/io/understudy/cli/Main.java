@@ -159,7 +159,7 @@ public final class Main {
         tree.addAll(ArbiterCommands::add, "arbiter");
         tree.add("radius", RadiusCommand::new);
         tree.add("devices", DevicesCommand::new);
-        tree.add("licences", LicencesCommand::new);
+        tree.add("licences", LicencesCommand::create);
         tree.add("presence", PresenceCommand::new);
         tree.add("setup", c -> new SetupCommand(c, System.in));
         tree.add("invite", InviteCommand::new);

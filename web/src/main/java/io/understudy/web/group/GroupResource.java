@@ -6,9 +6,11 @@ import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ShapeView;
 import io.understudy.text.Phrase;
+import io.understudy.web.licences.PairingLicenceCheck;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
+import io.understudy.web.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -19,9 +21,13 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.EntityTag;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -34,6 +40,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 public class GroupResource {
 
     @Inject private NodeSource source;
+    @Inject private PairingLicenceCheck licences;
 
     /**
      * What to keep.
@@ -99,20 +106,33 @@ public class GroupResource {
     @Needs("group.pair")
     @Operation(
             summary = "Add a second node to a stand-alone group",
-            description = "The node must be online. `/cluster` shows the progress of its replica.")
+            description =
+                    "The node must be online. `/cluster` shows the progress of its replica."
+                            + " A line of `differences` that begins with `!` is a warning, such as a missing node licence.")
     @APIResponse(responseCode = "200", description = "Done; the copy is being made")
     @APIResponse(responseCode = "409", description = "Not possible now; 'next' says what to do")
     public ShapeView pair(
-            @PathParam("name") String name, Pair body, @Context SecurityContext caller)
+            @PathParam("name") String name,
+            Pair body,
+            @Context SecurityContext caller,
+            @Context HttpHeaders headers)
             throws RefusedException, InvalidConfigurationException {
         if (body == null || body.node() == null) {
             throw Malformed.lacks("node");
         }
         boolean home = Boolean.TRUE.equals(body.home());
         NodeName joining = node("node", body.node());
-        return source.node()
-                .groups()
-                .pair(name, joining, home, caller.getUserPrincipal().getName());
+        List<Phrase> warnings = licences.warnings(name, joining.value());
+        ShapeView paired =
+                source.node()
+                        .groups()
+                        .pair(name, joining, home, caller.getUserPrincipal().getName());
+        Locale locale =
+                Locale.forLanguageTag(
+                        Texts.choose(null, headers.getHeaderString(HttpHeaders.ACCEPT_LANGUAGE)));
+        List<String> lines = new ArrayList<>(paired.differences());
+        warnings.forEach(warning -> lines.add("! " + warning.in(locale)));
+        return new ShapeView(paired.group(), paired.nodes(), paired.version(), lines);
     }
 
     private static NodeName node(String key, String name) throws RefusedException {

@@ -9,6 +9,7 @@ import io.understudy.ejb.licences.pair.IssuedLicence;
 import io.understudy.ejb.licences.pair.PairActivation;
 import io.understudy.ejb.licences.pair.PairLicenceService;
 import io.understudy.ejb.licences.pair.PairLicensing;
+import io.understudy.licences.file.LicenceGrant;
 import io.understudy.licences.view.LicenceFile;
 import io.understudy.part.control.ServiceException;
 import io.understudy.web.audit.AuditNote;
@@ -145,7 +146,8 @@ public class PairLicenceResource {
     private static Map<String, Object> auditFields(PairLicensing all) {
         Map<String, Object> fields = new HashMap<>();
         for (PairActivation one : all.activations()) {
-            fields.put(one.licence() + " " + one.role(), one.node() + " " + one.host());
+            String grants = one.grants().isEmpty() ? "" : " " + LicenceGrant.format(one.grants());
+            fields.put(one.licence() + " " + one.role(), one.node() + " " + one.host() + grants);
         }
         for (ClassRuleView rule : all.classes()) {
             fields.put("class " + rule.name(), List.of(rule.backs(), rule.backsTwo()));

@@ -8,6 +8,7 @@ import io.understudy.core.view.PairingView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.web.audit.AuditNote;
+import io.understudy.web.licences.PairingLicenceCheck;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
@@ -40,6 +41,7 @@ public class PairingResource {
     private static final String COMMANDS = "configuration.commands";
 
     @Inject private NodeSource source;
+    @Inject private PairingLicenceCheck licences;
 
     /** Returns what could be protected on each node. */
     @GET
@@ -81,15 +83,15 @@ public class PairingResource {
     @Operation(
             summary = "Compare two hosts before pairing them",
             description =
-                    "Checks versions, clocks, disk, PostgreSQL, ports and the virtual"
-                            + " IP address. Each row has a `level` (`FITS`, `WARN`, `BLOCKS`) and"
+                    "Checks versions, clocks, disk, PostgreSQL, ports, the virtual IP address,"
+                            + " node licences and class rules. Each row has a `level` (`FITS`, `WARN`, `BLOCKS`) and"
                             + " the command that fixes it. The body needs `group`, `instance`,"
                             + " `home` and `backup`.")
     @APIResponse(responseCode = "409", description = "One of them does not answer")
     @APIResponse(responseCode = "422", description = "'problems' names fields of the body")
     public ComparisonView compare(PairPlan plan)
             throws RefusedException, InvalidConfigurationException {
-        return source.node().pairing().compare(given(plan));
+        return licences.addTo(source.node().pairing().compare(given(plan)));
     }
 
     /** Makes the pair. */

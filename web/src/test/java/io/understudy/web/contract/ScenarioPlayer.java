@@ -91,7 +91,7 @@ final class ScenarioPlayer {
             return step;
         }
         HttpResponse<String> response = sendUntilSettled(step);
-        OpenApiValidator.check(expand(step, bodyAsWritten(step)), response);
+        OpenApiValidator.check(bodyAsSent(step), response);
         JsonNode body = body(response);
         next = URLEncoder.encode(body.path("next").asText(), StandardCharsets.UTF_8);
         for (String save : step.option("save")) {
@@ -112,9 +112,12 @@ final class ScenarioPlayer {
                         normaliser.apply(withPathAsWritten(step, auditRecordsOf(step)))));
     }
 
-    private static String bodyAsWritten(Step step) {
+    private String bodyAsSent(Step step) {
+        // A saved file has line breaks, which a JSON string must escape.
+        String lineBreak = step.option("json").isEmpty() ? "\n" : "\\n";
         return Stream.of("json", "file", "upload")
                 .flatMap(kind -> step.option(kind).stream())
+                .map(line -> expand(step, line).replace("\n", lineBreak))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -160,9 +163,7 @@ final class ScenarioPlayer {
             if (!step.option(kind).isEmpty()) {
                 String type = kind.equals("json") ? "application/json" : "application/octet-stream";
                 request.setHeader("Content-Type", type);
-                body =
-                        HttpRequest.BodyPublishers.ofString(
-                                expand(step, String.join("\n", step.option(kind))));
+                body = HttpRequest.BodyPublishers.ofString(bodyAsSent(step));
             }
         }
         for (String name : step.option("upload")) {

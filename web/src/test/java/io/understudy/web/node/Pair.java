@@ -101,6 +101,13 @@ public final class Pair {
         return List.of(read(GROUP.formatted(String.join(",", instances)), ClusterView.Group.class));
     }
 
+    /** Returns a group that alpha runs alone. */
+    public static List<ClusterView.Group> standAlone() {
+        String group = GROUP.replace("[\"alpha\", \"beta\"]", "[\"alpha\"]");
+        String instance = instance("nms", "alpha", "GOOD", "normal");
+        return List.of(read(group.formatted(instance), ClusterView.Group.class));
+    }
+
     /** Returns so many instances that are well. */
     public static String[] many(int number) {
         return IntStream.rangeClosed(1, number)

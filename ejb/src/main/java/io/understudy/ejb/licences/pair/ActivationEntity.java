@@ -1,5 +1,6 @@
 package io.understudy.ejb.licences.pair;
 
+import io.understudy.licences.file.LicenceGrant;
 import io.understudy.licences.file.PairLicence;
 import io.understudy.licences.pair.PairLicences;
 import jakarta.persistence.Column;
@@ -12,6 +13,7 @@ import jakarta.persistence.ManyToOne;
 import jakarta.persistence.Table;
 import jakarta.validation.constraints.NotEmpty;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 
 /** A licence for a pair, activated on one node as main or standby. */
@@ -49,12 +51,14 @@ public class ActivationEntity {
     private String mainClass;
 
     private LocalDate ends;
+    private String grants;
 
     protected ActivationEntity() {}
 
-    ActivationEntity(PairLicence source, String role, LocalDate ends) {
+    ActivationEntity(PairLicence source, String role, LocalDate ends, List<LicenceGrant> grants) {
         this.role = role;
         this.ends = ends;
+        this.grants = LicenceGrant.format(grants);
         licence = source.licence();
         product = source.product();
         mainHost = source.main().id();
@@ -66,6 +70,22 @@ public class ActivationEntity {
         activatedHostId = host.hostId();
     }
 
+    /** Takes the term and grants of a later file of the same licence: codes are only ever added. */
+    void expandTo(ActivationEntity other) {
+        if (other.everGranted() > everGranted()) {
+            ends = other.ends;
+            grants = other.grants;
+        }
+    }
+
+    private long everGranted() {
+        return LicenceGrant.quantityOn(LicenceGrant.parse(grants), LocalDate.MIN);
+    }
+
+    boolean hasRole(String wanted) {
+        return role.equals(wanted);
+    }
+
     boolean isReplacedBy(PairLicence successor, String node) {
         return successor.replaces().contains(licence)
                 && successor.product().equals(product)
@@ -73,6 +93,7 @@ public class ActivationEntity {
     }
 
     PairActivation toView(LocalDate today) {
+        List<LicenceGrant> parsed = LicenceGrant.parse(grants);
         return new PairActivation(
                 id,
                 currentHost.node(),
@@ -83,6 +104,8 @@ public class ActivationEntity {
                 mainHost,
                 mainClass,
                 Objects.toString(ends, ""),
-                PairLicences.state(activatedHostId, currentHost.hostId(), ends, today));
+                PairLicences.state(activatedHostId, currentHost.hostId(), ends, today),
+                LicenceGrant.quantityOn(parsed, today),
+                parsed);
     }
 }

@@ -47,16 +47,11 @@ public class ActivationRepository {
         return Optional.ofNullable(entityManager.find(ActivationEntity.class, id));
     }
 
-    public Optional<ActivationEntity> findByLicence(String licence, String role) {
+    public List<ActivationEntity> findByLicence(String licence) {
         return entityManager
-                .createQuery(
-                        SELECT + " WHERE a.licence = :licence AND a.role = :role",
-                        ActivationEntity.class)
+                .createQuery(SELECT + " WHERE a.licence = :licence", ActivationEntity.class)
                 .setParameter("licence", licence)
-                .setParameter("role", role)
-                .getResultList()
-                .stream()
-                .findFirst();
+                .getResultList();
     }
 
     public List<ActivationEntity> findAll() {

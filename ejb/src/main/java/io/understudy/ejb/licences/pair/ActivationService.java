@@ -6,6 +6,7 @@ import io.understudy.ejb.licences.LicenceRules;
 import io.understudy.ejb.licences.server.LicenceSettingRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
+import io.understudy.licences.file.LicenceGrant;
 import io.understudy.licences.file.PairLicence;
 import io.understudy.licences.file.SignedFile;
 import io.understudy.licences.file.SignedKind;
@@ -18,9 +19,7 @@ import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** Activates a licence on the host for which it was issued, and on one other host as standby. */
@@ -29,17 +28,26 @@ import java.util.Objects;
 public class ActivationService {
 
     @Inject private ActivationRepository activations;
-    @Inject private ClassRuleRepository classRules;
     @Inject private LicenceSettingRepository settings;
     @Inject private PairLicenceService licences;
     @Inject private LicenceRules rules;
 
-    /** Activates a licence as MAIN or STANDBY, and deletes the activations that it replaces. */
+    /**
+     * Activates a licence as MAIN or STANDBY, and deletes the activations that it replaces. An
+     * expansion applies to both roles, so that a failover does not reduce the quantity.
+     */
     public LicenceChange<PairLicensing> activate(byte[] licenceFile, String node, String role)
             throws ServiceException {
         PairLicence licence = verify(licenceFile);
         LicenceFields fields = new LicenceFields(0);
         String lastDay = fields.day("ends", licence.ends());
+        List<LicenceGrant> grants =
+                licence.grants().stream()
+                        .map(
+                                one ->
+                                        new LicenceGrant(
+                                                one.quantity(), fields.day("ends", one.ends())))
+                        .toList();
         if (!ActivationEntity.MAIN.equals(role) && !ActivationEntity.STANDBY.equals(role)) {
             fields.add("role", FieldFault.NOT_OFFERED, Objects.toString(role, ""));
         }
@@ -60,10 +68,12 @@ public class ActivationService {
             throw LicenceErrors.invalid(
                     "licences-pair-other-host", licence.main().id(), node, host.hostId());
         }
+        ActivationEntity fromFile = new ActivationEntity(licence, role, ends, grants);
+        List<ActivationEntity> existing = activations.findByLicence(licence.licence());
+        existing.forEach(fromFile::expandTo);
+        existing.forEach(one -> one.expandTo(fromFile));
         ActivationEntity activation =
-                activations
-                        .findByLicence(licence.licence(), role)
-                        .orElseGet(() -> new ActivationEntity(licence, role, ends));
+                existing.stream().filter(one -> one.hasRole(role)).findFirst().orElse(fromFile);
         activation.activateOn(host);
         activations.save(activation);
         return new LicenceChange<>(before, licences.overview());
@@ -89,40 +99,27 @@ public class ActivationService {
         if (host.id().equals(licence.main().id())) {
             throw LicenceErrors.invalid("licences-pair-same-host", host.node(), host.id());
         }
-        Map<String, String> classByMainHost = new HashMap<>();
-        for (PairActivation other : licences.overview().activations()) {
-            if (!other.role().equals(ActivationEntity.STANDBY) || !other.state().equals("VALID")) {
-                continue;
-            }
-            boolean sameNode = other.node().equals(host.node());
-            if (!sameNode && other.licence().equals(licence.licence())) {
+        PairLicensing all = licences.overview();
+        for (PairActivation other : all.activations()) {
+            if (other.role().equals(ActivationEntity.STANDBY)
+                    && other.state().equals("VALID")
+                    && other.licence().equals(licence.licence())
+                    && !other.node().equals(host.node())) {
                 throw new ServiceException(
                         ServiceException.Kind.NAME_TAKEN,
                         "licences-pair-has-standby",
                         other.node());
             }
-            if (sameNode && other.product().equals(licence.product())) {
-                classByMainHost.put(other.mainHost(), other.mainClass());
-            }
         }
-        classByMainHost.put(licence.main().id(), licence.main().hostClass());
-        checkClasses(host, classByMainHost.values());
-    }
-
-    /** Without any rule, a standby may back one or two main servers of any class. */
-    private void checkClasses(LicensedHost standby, Collection<String> mainClasses)
-            throws ServiceException {
-        List<ClassRuleEntity> all = classRules.findAll();
-        boolean allowed =
-                all.isEmpty()
-                        || all.stream()
-                                .anyMatch(rule -> rule.allows(standby.hostClass(), mainClasses));
-        if (!allowed || mainClasses.size() > 2) {
+        StandbyRules standbys = new StandbyRules(all);
+        Collection<String> backed =
+                standbys.backedClasses(host.node(), licence.product(), licence.main());
+        if (!standbys.allow(host.hostClass(), backed)) {
             throw LicenceErrors.invalid(
                     "licences-pair-class",
-                    standby.node(),
-                    standby.hostClass(),
-                    ClassRule.combine(mainClasses));
+                    host.node(),
+                    host.hostClass(),
+                    ClassRule.combine(backed));
         }
     }
 }

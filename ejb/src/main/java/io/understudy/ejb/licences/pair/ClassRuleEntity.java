@@ -8,7 +8,6 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.validation.constraints.NotEmpty;
-import java.util.Collection;
 import java.util.List;
 
 /** The classes of main servers that a standby of one class may back. */
@@ -40,13 +39,6 @@ public class ClassRuleEntity {
     void update(ClassRule values) {
         backs = values.backs();
         backsTwo = values.backsTwo();
-    }
-
-    /** Returns whether this rule lets a standby back one or two main servers of these classes. */
-    boolean allows(String standbyClass, Collection<String> mainClasses) {
-        return name.equals(standbyClass)
-                && (mainClasses.size() == 1 ? backs : backsTwo)
-                        .contains(ClassRule.combine(mainClasses));
     }
 
     ClassRuleView toView() {

@@ -1,5 +1,8 @@
 package io.understudy.ejb.licences.pair;
 
+import io.understudy.licences.file.LicenceGrant;
+import java.util.List;
+
 /**
  * A licence for a pair, activated on one node.
  *
@@ -8,6 +11,7 @@ package io.understudy.ejb.licences.pair;
  * @param mainHost for which the licence was made
  * @param ends the last day; empty: no end
  * @param state VALID, ENDED, or REPLACED where the node has another host by now
+ * @param quantity the sum of the grants today; 0 if the licence has none
  */
 public record PairActivation(
         long id,
@@ -19,4 +23,6 @@ public record PairActivation(
         String mainHost,
         String mainClass,
         String ends,
-        String state) {}
+        String state,
+        long quantity,
+        List<LicenceGrant> grants) {}

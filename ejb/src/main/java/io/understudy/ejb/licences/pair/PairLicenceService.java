@@ -3,11 +3,11 @@ package io.understudy.ejb.licences.pair;
 import io.understudy.ejb.licences.LicenceErrors;
 import io.understudy.ejb.licences.LicenceRules;
 import io.understudy.ejb.licences.server.LicenceSettingRepository;
-import io.understudy.ejb.licences.server.LicenceSiteRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
 import io.understudy.licences.file.HostIdentity;
+import io.understudy.licences.file.LicenceContact;
 import io.understudy.licences.file.PairLicence;
 import io.understudy.licences.file.SignedFile;
 import io.understudy.licences.file.SignedKind;
@@ -20,7 +20,6 @@ import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Shows, requests and issues licences for a pair. Each is issued for the main server's host. */
@@ -30,7 +29,7 @@ public class PairLicenceService {
 
     @Inject private ActivationRepository activations;
     @Inject private ClassRuleRepository classRules;
-    @Inject private LicenceSiteRepository sites;
+    @Inject private HostFileVerifier hostFiles;
     @Inject private LicenceSettingRepository settings;
     @Inject private LicenceRules rules;
 
@@ -50,6 +49,9 @@ public class PairLicenceService {
             throws ServiceException {
         LicenceFields fields = new LicenceFields(0);
         String applicant = fields.remark("applicant", request.applicant());
+        LicenceContact endUser = LicenceContact.parse(fields, "endUser", request.endUser());
+        LicenceContact contact =
+                LicenceContact.parse(fields, "applicantContact", request.applicantContact());
         fields.check();
         LicensedHost host = activations.requireHost(request.node()).toView();
         List<String> replaced =
@@ -62,7 +64,7 @@ public class PairLicenceService {
         return SignedFile.write(
                 SignedKind.HOST,
                 host.node(),
-                new HostIdentity(host, applicant, replaced),
+                new HostIdentity(host, applicant, replaced, endUser, contact),
                 settings.signingKey());
     }
 
@@ -75,23 +77,19 @@ public class PairLicenceService {
         String product = fields.needed("product", typedProduct);
         String ends = fields.day("ends", typedEnd);
         fields.check();
-        settings.requireNoCentre();
-        List<String> trusted = new ArrayList<>(List.of(settings.fingerprint()));
-        sites.findAll().forEach(site -> trusted.add(site.fingerprint()));
-        file.requireSigner(trusted);
+        HostIdentity request = hostFiles.verify(file);
 
-        HostIdentity request = file.content(HostIdentity.class);
         String id = PairLicences.formatId(rules.newSecret());
         PairLicence licence =
                 new PairLicence(
-                        file.signer(), id, product, request.host(), ends, request.replaces());
-        LicenceFile signed =
-                SignedFile.write(
-                        SignedKind.PAIR,
-                        product + "-" + request.host().node(),
-                        licence,
-                        settings.signingKey());
-        return new IssuedLicence(
-                id, request.host(), request.applicant(), request.replaces(), signed);
+                        file.signer(),
+                        id,
+                        product,
+                        request.host(),
+                        ends,
+                        request.replaces(),
+                        List.of());
+        return IssuedLicence.sign(
+                licence, request, product + "-" + request.host().node(), settings.signingKey());
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.licences.pair;
 
+import io.understudy.licences.file.LicenceGrant;
 import io.understudy.licences.store.LicenceFields;
 import io.understudy.licences.store.RandomWords;
 import io.understudy.licences.view.LicensedHost;
@@ -9,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -21,8 +23,13 @@ public final class PairLicences {
 
     private final Clock clock;
 
-    /** An activation as a product sees it; {@code ends} is its last day, or empty. */
-    public record Activation(String role, String ends, String state) {}
+    /**
+     * An activation as a product sees it.
+     *
+     * @param ends the last day, or empty
+     * @param quantity today; 0 if the licence has none
+     */
+    public record Activation(String role, String ends, long quantity, String state) {}
 
     public PairLicences(Clock clock) {
         this.clock = clock;
@@ -58,26 +65,32 @@ public final class PairLicences {
         return ends != null && ends.isBefore(today) ? "ENDED" : VALID;
     }
 
-    /** Returns the activation that lets a product run on a node today. */
+    /**
+     * Returns the activation that lets a product run on a node today, with the largest quantity.
+     */
     public Optional<Activation> valid(Connection connection, String node, String product)
             throws SQLException {
         List<Activation> all =
                 BoundSql.all(
                         connection,
-                        "SELECT role, ends, host, h.id FROM understudy_licence_activation"
+                        "SELECT role, ends, grants, host, h.id FROM understudy_licence_activation"
                                 + " JOIN understudy_licence_host h USING (node)"
                                 + " WHERE node = ? AND product = ? ORDER BY licence, role",
                         this::read,
                         node,
                         LicenceFields.plain(product));
-        return all.stream().filter(activation -> activation.state().equals(VALID)).findFirst();
+        return all.stream()
+                .filter(activation -> activation.state().equals(VALID))
+                .max(Comparator.comparingLong(Activation::quantity));
     }
 
     private Activation read(ResultSet row) throws SQLException {
         LocalDate ends = row.getObject("ends", LocalDate.class);
+        LocalDate today = LocalDate.now(clock);
         return new Activation(
                 row.getString("role"),
                 Objects.toString(ends, ""),
-                state(row.getString("host"), row.getString("id"), ends, LocalDate.now(clock)));
+                LicenceGrant.quantityOn(LicenceGrant.parse(row.getString("grants")), today),
+                state(row.getString("host"), row.getString("id"), ends, today));
     }
 }

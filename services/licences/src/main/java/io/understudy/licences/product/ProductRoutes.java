@@ -114,7 +114,14 @@ public final class ProductRoutes implements HttpHandler {
                     exchange,
                     200,
                     "application/json",
-                    JSON.writeValueAsBytes(Map.of("role", valid.role(), "ends", valid.ends())));
+                    JSON.writeValueAsBytes(
+                            Map.of(
+                                    "role",
+                                    valid.role(),
+                                    "ends",
+                                    valid.ends(),
+                                    "quantity",
+                                    valid.quantity())));
         } else if (method.equals("POST") && path.equals(SiteBook.PATH)) {
             send(
                     exchange,

@@ -1,5 +1,6 @@
 package io.understudy.licences.store;
 
+import io.understudy.licences.store.code.CodeSchema;
 import io.understudy.licences.store.holder.HolderSchema;
 import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.ServiceFault;
@@ -66,6 +67,7 @@ public final class LicenceLines implements Closeable {
                 line.connection = null;
                 Connection fresh = line.copy.connect();
                 HolderSchema.SCHEMA.bringUpToDate(fresh);
+                CodeSchema.SCHEMA.bringUpToDate(fresh);
                 line.connection = fresh;
             }
             T result = work.in(line.connection);

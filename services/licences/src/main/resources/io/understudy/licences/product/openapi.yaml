@@ -107,6 +107,7 @@ paths:
                 properties:
                   role: { type: string, enum: [MAIN, STANDBY] }
                   ends: { type: string, description: "The last day; empty: no end" }
+                  quantity: { type: integer, format: int64, description: "What its authorisation codes grant today; 0: issued without codes" }
         default: { $ref: "#/components/responses/problem" }
 components:
   securitySchemes:

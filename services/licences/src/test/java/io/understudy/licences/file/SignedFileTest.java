@@ -19,7 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SignedFileTest {
 
     private static final HostIdentity CONTENT =
-            new HostIdentity(new LicensedHost("alpha", "AB-CD", "large"), "研发部", List.of());
+            new HostIdentity(
+                    new LicensedHost("alpha", "AB-CD", "large"),
+                    "研发部",
+                    List.of(),
+                    new LicenceContact("大学", "李", "", "", "li@example.org"),
+                    new LicenceContact());
 
     private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
     private final String text = SignedFile.write(SignedKind.HOST, "alpha", CONTENT, key).text();
@@ -61,6 +66,28 @@ class SignedFileTest {
         }
         assertEquals("licences-file-none", refusal(""));
         assertEquals("licences-file-none", refusal("name,count\n"));
+    }
+
+    @Test
+    void filesOfEarlierReleasesHaveNoContactsAndNoGrants() throws Exception {
+        String host = "{\"node\":\"alpha\",\"id\":\"AB-CD\",\"hostClass\":\"large\"}";
+        String request = "{\"host\":%s,\"applicant\":\"IT\",\"replaces\":[]}".formatted(host);
+        String licence =
+                """
+                {"recipient":"key","licence":"1","product":"NMS","main":%s,"ends":"","replaces":[]}
+                """
+                        .formatted(host);
+        assertEquals(
+                new HostIdentity(
+                        CONTENT.host(),
+                        "IT",
+                        List.of(),
+                        new LicenceContact(),
+                        new LicenceContact()),
+                new SignedFile(SignedKind.HOST, "key", request).content(HostIdentity.class));
+        assertEquals(
+                new PairLicence("key", "1", "NMS", CONTENT.host(), "", List.of(), List.of()),
+                new SignedFile(SignedKind.PAIR, "key", licence).content(PairLicence.class));
     }
 
     @Test

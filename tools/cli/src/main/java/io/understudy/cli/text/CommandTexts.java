@@ -19,6 +19,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-backup",
                     "io.understudy.cli.text.messages-keepalived",
                     "io.understudy.cli.text.messages-devices",
+                    "io.understudy.cli.text.messages-licences",
                     "io.understudy.cli.text.messages-database",
                     "io.understudy.cli.text.messages-files",
                     "io.understudy.cli.text.messages-presence",

@@ -1,0 +1,116 @@
+package io.understudy.ejb.licences.code;
+
+import io.understudy.ejb.licences.LicenceErrors;
+import io.understudy.ejb.licences.LicenceRules;
+import io.understudy.ejb.licences.pair.HostFileVerifier;
+import io.understudy.ejb.licences.pair.IssuedLicence;
+import io.understudy.ejb.licences.server.LicenceSettingRepository;
+import io.understudy.ejb.management.BuiltInService;
+import io.understudy.ejb.management.Manages;
+import io.understudy.ejb.management.ReadOnly;
+import io.understudy.licences.file.SignedFile;
+import io.understudy.licences.file.SignedKind;
+import io.understudy.licences.pair.PairLicences;
+import io.understudy.licences.view.LicensedHost;
+import io.understudy.part.control.ServiceException;
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+import jakarta.validation.constraints.NotNull;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Issues and expands licences for authorisation codes. */
+@Stateless
+@Manages(BuiltInService.LICENCES)
+public class RedemptionService {
+
+    @Inject private AuthorisationCodeRepository codes;
+    @Inject private IssuedLicenceRepository licences;
+    @Inject private HostFileVerifier hostFiles;
+    @Inject private LicenceSettingRepository settings;
+    @Inject private LicenceRules rules;
+
+    /**
+     * Adds all codes or none to the licences of a host, and returns these, one for each product.
+     * The licences of the node's former host move to this one. The service's write lock, which both
+     * nodes share, lets only one request use a code.
+     */
+    public List<IssuedLicence> redeem(
+            @NotNull(message = LicenceErrors.NO_BODY) RedemptionRequest request)
+            throws ServiceException {
+        byte[] text = Objects.toString(request.hostFile(), "").getBytes(StandardCharsets.UTF_8);
+        SignedFile hostFile = SignedFile.read(text, SignedKind.HOST);
+        LicensedHost main = hostFiles.verify(hostFile).host();
+        List<AuthorisationCodeEntity> entered = require(CodeText.read(request));
+
+        Map<String, IssuedLicenceEntity> byProduct = licencesOf(hostFile.signer(), main);
+        for (AuthorisationCodeEntity code : entered) {
+            byProduct.computeIfAbsent(
+                    code.product(),
+                    product -> new IssuedLicenceEntity(newId(), hostFile.signer(), product));
+        }
+        if (byProduct.isEmpty()) {
+            throw LicenceErrors.invalid("licences-codes-needed", main.node());
+        }
+        Clock clock = rules.clock();
+        for (IssuedLicenceEntity licence : byProduct.values()) {
+            licence.assignTo(hostFile);
+        }
+        byProduct.values().forEach(licences::save);
+        for (AuthorisationCodeEntity code : entered) {
+            code.useFor(byProduct.get(code.product()), clock);
+        }
+        List<IssuedLicence> issued = new ArrayList<>();
+        for (IssuedLicenceEntity licence : byProduct.values()) {
+            issued.add(sign(licence));
+        }
+        return issued;
+    }
+
+    /** Returns a licence again, with all codes that were added to it. */
+    @ReadOnly
+    public IssuedLicence get(String licence) throws ServiceException {
+        return sign(licences.find(licence).orElseThrow(() -> LicenceErrors.notFound(licence)));
+    }
+
+    /** Checks the codes before anything changes, so that a refusal names stored licences. */
+    private List<AuthorisationCodeEntity> require(List<String> entered) throws ServiceException {
+        Map<String, AuthorisationCodeEntity> known = new HashMap<>();
+        codes.findByCodes(entered).forEach(code -> known.put(code.code(), code));
+        for (String code : entered) {
+            if (!known.containsKey(code)) {
+                throw LicenceErrors.invalid("licences-code-unknown", code);
+            }
+            known.get(code).requireUnused();
+        }
+        return List.copyOf(known.values());
+    }
+
+    private Map<String, IssuedLicenceEntity> licencesOf(String recipient, LicensedHost main) {
+        List<IssuedLicenceEntity> found = licences.findFor(recipient, main);
+        Map<String, IssuedLicenceEntity> byProduct = new TreeMap<>();
+        found.stream()
+                .filter(licence -> licence.host().equals(main.id()))
+                .forEach(licence -> byProduct.put(licence.product(), licence));
+        for (IssuedLicenceEntity licence : found) {
+            if (byProduct.putIfAbsent(licence.product(), licence) == null) {
+                licence.replaceBy(newId());
+            }
+        }
+        return byProduct;
+    }
+
+    private String newId() {
+        return PairLicences.formatId(rules.newSecret());
+    }
+
+    private IssuedLicence sign(IssuedLicenceEntity licence) throws ServiceException {
+        return licence.sign(licences.grants(licence), settings.signingKey());
+    }
+}

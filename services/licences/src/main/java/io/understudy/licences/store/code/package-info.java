@@ -1,0 +1,2 @@
+/** The tables of authorisation codes. */
+package io.understudy.licences.store.code;

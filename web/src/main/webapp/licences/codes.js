@@ -1,0 +1,121 @@
+// The issuer's authorisation codes, and the licences that are issued for them.
+
+import { h } from "../page/dom.js";
+import { field, form, query, save, send } from "../page/form.js";
+import { actions, button, card, choice, get, mark, openListing, small, table } from "../page/listing.js";
+import { minute, number, t } from "../page/text.js";
+import { grantText, input, showIssued } from "./issued.js";
+
+/**
+ * @typedef {{ id: number, code: string, product: string, quantity: number, months: number | null, note: string, created: string,
+ *   state: "UNUSED" | "USED" | "REVOKED", used: string, ends: string, licence: string, node: string, endUser: string }} Code
+ */
+
+const TONES = { UNUSED: "good", USED: "quiet", REVOKED: "quiet" };
+
+/** @type {{ text: string, state: string, codes: Code[] | null, total: number, next: string, issues: boolean, silent: null, problem: null }} */
+const model = { text: "", state: "", codes: null, total: 0, next: "", issues: false, silent: null, problem: null };
+
+async function read(after = "") {
+  const { text, state } = model;
+  const [page, server] = await Promise.all([get("licences/codes", { text, state, after }), get("licences")]);
+  if (text === model.text && state === model.state) {
+    const codes = after ? [...model.codes ?? [], ...page.codes] : page.codes;
+    Object.assign(model, { codes, total: page.total, next: page.next, issues: !server.centre });
+  }
+}
+
+/** @param {Code} code */
+function grant({ quantity, months, ends }) {
+  return months && !ends ? t("licences.grant-months", { quantity: number(quantity), months: number(months) }) : grantText({ quantity, ends });
+}
+
+/** @param {Code} code */
+function status({ state, used, licence, node, endUser }) {
+  return [mark(TONES[state], t(`licences.${state}`)), used && small(minute(used)), small(licence, "mono"), small([endUser, node].filter(Boolean).join(" · "))];
+}
+
+/** @param {Code} code */
+function action({ id, state, licence }) {
+  return state === "UNUSED" ? button("licences.revoke", "revoke", String(id)) : licence && button("licences.download", "download", licence);
+}
+
+/** @param {Code[]} codes */
+function list(codes) {
+  /** @type {[string, (code: Code) => unknown][]} */
+  const columns = [
+    ["licences.code", (one) => [h("span", { class: "mono" }, one.code), small(one.note)]], ["licences.product", (one) => one.product],
+    ["licences.count", grant], ["licences.state", status], ["licences.do", action],
+  ];
+  return card("licences.codes", small(t(model.issues ? "licences.codes-why" : "licences.codes-at-centre")),
+    actions(model.issues && button("licences.create-codes", "create"), model.issues && button("licences.redeem", "redeem"),
+      codes.length > 0 && button("licences.export-codes", "export")),
+    table(codes, model.text || model.state ? "licences.none-fits" : "licences.no-codes", ...columns),
+    model.total > 0 && small(t("licences.shown", { shown: number(codes.length), total: number(model.total) })),
+    actions(model.next && button("licences.more", "more")));
+}
+
+function contents() {
+  return [
+    h("form", { id: "search", class: "card find", role: "search", "aria-label": t("licences.search") },
+      h("label", {}, h("span", {}, t("licences.find-code")), h("input", { type: "search", id: "find", value: model.text })),
+      choice("find-state", "licences.state", [["", t("licences.any")], ...Object.keys(TONES).map((one) => [one, t(`licences.${one}`)])], model.state),
+      h("button", { type: "submit" }, t("licences.search"))),
+    model.codes && list(model.codes),
+  ];
+}
+
+function create() {
+  form(t("licences.create-codes"), [h("div", { class: "form" },
+    field("ask-product", "licences.product", { required: true, maxlength: 80 }, "licences.product-hint"),
+    field("ask-quantity", "licences.count", { type: "number", required: true, min: 1, max: 1000000 }, "licences.quantity-hint"),
+    field("ask-months", "licences.months", { type: "number", min: 1, max: 1000 }, "licences.months-hint"),
+    field("ask-number", "licences.code-count", { type: "number", required: true, min: 1, max: 1000, value: 1 }, undefined),
+    field("ask-note", "licences.note", { maxlength: 160 }, "licences.entitlement-hint"))], t("licences.make"), async () => {
+    await send("POST", "licences/codes", {
+      product: input("ask-product").value, quantity: input("ask-quantity").valueAsNumber, months: input("ask-months").valueAsNumber || null,
+      codes: input("ask-number").valueAsNumber, note: input("ask-note").value,
+    });
+    Object.assign(model, { text: "", state: "" });
+    await act(() => read());
+  }, "ask-product");
+}
+
+/** @param {File} file */
+async function base64(file) {
+  return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(""));
+}
+
+function redeem() {
+  form(t("licences.redeem"), [h("p", {}, t("licences.redeem-why")),
+    h("div", { class: "form" }, field("ask-file", "licences.host-file", { type: "file", required: true }, undefined),
+      field("ask-sheet", "licences.codes-file", { type: "file" }, "licences.codes-file-hint")),
+    h("label", {}, h("span", {}, t("licences.codes-typed")), h("textarea", { id: "ask-codes", rows: 4, spellcheck: "false", autocapitalize: "characters" })),
+  ], t("licences.redeem-now"), async () => {
+    const sheet = input("ask-sheet").files?.[0];
+    // The signed part is ASCII, so a file in UTF-16 only has null bytes in between.
+    const hostFile = (await input("ask-file").files?.[0].text())?.replaceAll("\0", "");
+    showIssued(await send("POST", "licences/codes/licences", { hostFile, codes: [input("ask-codes").value], spreadsheet: sheet && await base64(sheet) }));
+    await act(() => read());
+  }, "ask-file");
+}
+
+/** @param {string} id */
+function revoke(id) {
+  const code = model.codes?.find((one) => String(one.id) === id)?.code;
+  form(t("licences.revoke-code", { code }), [h("p", {}, t("licences.revoke-code-why"))], t("licences.revoke"), async () => {
+    await send("DELETE", `licences/codes/${id}`, undefined);
+    await act(() => read());
+  }, undefined);
+}
+
+const act = openListing({
+  title: "licences.codes", needs: "licences.change", model, read, contents,
+  clicks: {
+    create, redeem, revoke,
+    more: () => act(() => read(model.next)),
+    download: (/** @type {string} */ licence) => act(async () => showIssued([await get(`licences/codes/licences/${licence}`)])),
+    export: () => act(() => save(query("licences/codes/table", { text: model.text, state: model.state }), "codes.csv")),
+  },
+  searched: () => Object.assign(model, { text: input("find").value, state: input("find-state").value }),
+});
