@@ -2691,7 +2691,7 @@ paths:
       - "groups"
       operationId: "groupPair"
       summary: "Add a second node to a stand-alone group"
-      description: "The node must be online. `/cluster` shows the progress of its replica."
+      description: "The node must be online. `/cluster` shows the progress of its replica. A line of `differences` that begins with `!` is a warning, such as a missing node licence."
       x-permission: "group.pair"
       parameters:
       - name: "name"
@@ -3904,6 +3904,164 @@ paths:
                 $ref: "#/components/schemas/LicenceServer"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/licences/codes:
+    get:
+      tags:
+      - "licences"
+      operationId: "authorisationCodeList"
+      summary: "List authorisation codes and their use, newest first"
+      x-permission: "licences.change"
+      parameters:
+      - name: "text"
+        in: "query"
+        description: "Text to find in code, product, note, licence, node, host or end user"
+        schema:
+          type: "string"
+      - name: "state"
+        in: "query"
+        description: "UNUSED, USED or REVOKED; default: all"
+        schema:
+          type: "string"
+      - name: "after"
+        in: "query"
+        description: "The value of 'next' on the previous page"
+        schema:
+          type: "string"
+      - name: "limit"
+        in: "query"
+        description: "The page size, 1 to 500; default: 50"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AuthorisationCodes"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "licences"
+      operationId: "authorisationCodeCreate"
+      summary: "Create single-use authorisation codes; refused at a site"
+      x-permission: "licences.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AuthorisationCodeRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/AuthorisationCode"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/licences/codes/licences:
+    post:
+      tags:
+      - "licences"
+      operationId: "authorisationCodeRedeem"
+      summary: "Issue or expand a host's licences with authorisation codes"
+      description: "Uses all codes or none. Returns the host's licences, one for each product, also if there are no codes. Those of the node's former host move to this one."
+      x-permission: "licences.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RedemptionRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/IssuedLicence"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/licences/codes/licences/{licence}:
+    get:
+      tags:
+      - "licences"
+      operationId: "authorisationCodeLicence"
+      summary: "Get a licence that was issued for authorisation codes, with its file"
+      x-permission: "licences.change"
+      parameters:
+      - name: "licence"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IssuedLicence"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/licences/codes/table:
+    get:
+      tags:
+      - "licences"
+      operationId: "authorisationCodeExport"
+      summary: "Export authorisation codes as CSV"
+      x-permission: "licences.change"
+      parameters:
+      - name: "text"
+        in: "query"
+        description: "Text to find in code, product, note, licence, node, host or end user"
+        schema:
+          type: "string"
+      - name: "state"
+        in: "query"
+        description: "UNUSED, USED or REVOKED; default: all"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            text/csv:
+              schema:
+                type: "string"
+                format: "binary"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/licences/codes/{id}:
+    delete:
+      tags:
+      - "licences"
+      operationId: "authorisationCodeRevoke"
+      summary: "Revoke an unused authorisation code"
+      x-permission: "licences.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AuthorisationCode"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/licences/files:
     post:
       tags:
@@ -4809,7 +4967,7 @@ paths:
       - "pairing"
       operationId: "pairingCompare"
       summary: "Compare two hosts before pairing them"
-      description: "Checks versions, clocks, disk, PostgreSQL, ports and the virtual IP address. Each row has a `level` (`FITS`, `WARN`, `BLOCKS`) and the command that fixes it. The body needs `group`, `instance`, `home` and `backup`."
+      description: "Checks versions, clocks, disk, PostgreSQL, ports, the virtual IP address, node licences and class rules. Each row has a `level` (`FITS`, `WARN`, `BLOCKS`) and the command that fixes it. The body needs `group`, `instance`, `home` and `backup`."
       x-permission: "group.pair"
       requestBody:
         required: true
@@ -6783,6 +6941,115 @@ components:
       required:
       - "number"
       - "times"
+    AuthorisationCode:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+        code:
+          type:
+          - "string"
+          - "null"
+        product:
+          type:
+          - "string"
+          - "null"
+        quantity:
+          type: "integer"
+          format: "int32"
+        months:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        note:
+          type:
+          - "string"
+          - "null"
+        creator:
+          type:
+          - "string"
+          - "null"
+        created:
+          type:
+          - "string"
+          - "null"
+        state:
+          type:
+          - "string"
+          - "null"
+        used:
+          type:
+          - "string"
+          - "null"
+        ends:
+          type:
+          - "string"
+          - "null"
+        licence:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
+        host:
+          type:
+          - "string"
+          - "null"
+        endUser:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "id"
+      - "quantity"
+    AuthorisationCodeRequest:
+      type: "object"
+      properties:
+        product:
+          type:
+          - "string"
+          - "null"
+        quantity:
+          type: "integer"
+          format: "int32"
+        months:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        codes:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        note:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "quantity"
+    AuthorisationCodes:
+      type: "object"
+      properties:
+        codes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AuthorisationCode"
+        total:
+          type: "integer"
+          format: "int64"
+        next:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "total"
     AvailabilityBackupVerification:
       type: "object"
       properties:
@@ -10039,6 +10306,14 @@ components:
           type:
           - "string"
           - "null"
+        endUser:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LicenceContact"
+        applicantContact:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LicenceContact"
     HostView:
       type: "object"
       properties:
@@ -10385,6 +10660,10 @@ components:
           type:
           - "string"
           - "null"
+        product:
+          type:
+          - "string"
+          - "null"
         main:
           anyOf:
           - type: "null"
@@ -10393,12 +10672,26 @@ components:
           type:
           - "string"
           - "null"
+        endUser:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LicenceContact"
+        applicantContact:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LicenceContact"
         replaces:
           type:
           - "array"
           - "null"
           items:
             type: "string"
+        grants:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/LicenceGrant"
         file:
           anyOf:
           - type: "null"
@@ -10576,6 +10869,29 @@ components:
           - "null"
       required:
       - "total"
+    LicenceContact:
+      type: "object"
+      properties:
+        organisation:
+          type:
+          - "string"
+          - "null"
+        name:
+          type:
+          - "string"
+          - "null"
+        address:
+          type:
+          - "string"
+          - "null"
+        phone:
+          type:
+          - "string"
+          - "null"
+        email:
+          type:
+          - "string"
+          - "null"
     LicenceFile:
       type: "object"
       properties:
@@ -10587,6 +10903,18 @@ components:
           type:
           - "string"
           - "null"
+    LicenceGrant:
+      type: "object"
+      properties:
+        quantity:
+          type: "integer"
+          format: "int64"
+        ends:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "quantity"
     LicenceServer:
       type: "object"
       properties:
@@ -11708,8 +12036,18 @@ components:
           type:
           - "string"
           - "null"
+        quantity:
+          type: "integer"
+          format: "int64"
+        grants:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/LicenceGrant"
       required:
       - "id"
+      - "quantity"
     PairLicensing:
       type: "object"
       properties:
@@ -12386,6 +12724,23 @@ components:
       type: "object"
       properties:
         instance:
+          type:
+          - "string"
+          - "null"
+    RedemptionRequest:
+      type: "object"
+      properties:
+        hostFile:
+          type:
+          - "string"
+          - "null"
+        codes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        spreadsheet:
           type:
           - "string"
           - "null"
