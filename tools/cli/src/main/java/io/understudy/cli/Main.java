@@ -162,7 +162,7 @@ public final class Main {
         tree.add("publish", PublishCheckCommand::group);
         tree.add("radius", RadiusCommand::new);
         tree.add("devices", DevicesCommand::new);
-        tree.add("licences", LicencesCommand::new);
+        tree.add("licences", LicencesCommand::create);
         tree.add("presence", PresenceCommand::new);
         tree.add("setup", c -> new SetupCommand(c, System.in));
         tree.add("invite", InviteCommand::new);
