@@ -7,6 +7,7 @@ import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
+import io.understudy.presence.home.DomainGroups;
 import io.understudy.presence.home.GroupHomes;
 import io.understudy.presence.home.HomeBook;
 import io.understudy.presence.home.Homing;
@@ -20,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Shows, drains and upgrades the presence servers, through the database that both of them poll. */
+/** Shows, drains and upgrades the presence servers, through the database that all of them poll. */
 @Stateless
 @Manages(BuiltInService.PRESENCE)
 public class PresenceServerService {
@@ -47,7 +48,8 @@ public class PresenceServerService {
                 HomeBook.share(shares, Homing.NONE).users(),
                 servers.waitingMessages(),
                 homes,
-                views());
+                views(),
+                DomainGroups.read(descriptor.state()).groups());
     }
 
     public PresenceState allowDualRegistration(boolean allowed) throws ServiceException {
@@ -60,11 +62,15 @@ public class PresenceServerService {
         return state();
     }
 
-    /** Drains a server or returns it to service. The last working server is never drained. */
+    /** Drains a server or returns it to service. A group's last working server is never drained. */
     public PresenceState drain(String node, boolean drained) throws ServiceException {
         PresenceServerEntity server = existing(node);
+        List<String> otherGroups =
+                DomainGroups.read(registry.descriptor(BuiltInService.PRESENCE).state())
+                        .nodesOfOtherGroups(node);
         boolean otherServes =
                 views().stream()
+                        .filter(one -> !otherGroups.contains(one.node()))
                         .anyMatch(one -> !one.node().equals(node) && one.works() && !one.drained());
         if (drained && !otherServes) {
             throw new ServiceException(Kind.NAME_TAKEN, "presence-last-server", node);

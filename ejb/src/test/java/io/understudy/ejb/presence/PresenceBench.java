@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.ejb.management.BeanContainer;
 import io.understudy.part.control.ServiceException;
+import io.understudy.part.health.Health;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.presence.bench.BareStream;
@@ -36,12 +37,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Two presence services with their ejabberds and one database. The test plays their nodes: alpha is
- * home of {@link #A}, beta of {@link #B}.
+ * home of {@link #A}, beta of {@link #B}. A test may add the group branch of gamma and delta, whose
+ * homes {@link #C} and {@link #D} have no addresses.
  */
 public final class PresenceBench implements AutoCloseable {
 
@@ -49,6 +52,10 @@ public final class PresenceBench implements AutoCloseable {
     public static final String BETA = "beta";
     public static final String A = "chat-a";
     public static final String B = "chat-b";
+    static final String GAMMA = "gamma";
+    static final String DELTA = "delta";
+    static final String C = "chat-c";
+    static final String D = "chat-d";
 
     /** Each JVM has a loopback network of its own, because ejabberd's port 5269 is fixed. */
     static final String NETWORK =
@@ -58,6 +65,8 @@ public final class PresenceBench implements AutoCloseable {
                             ProcessHandle.current().pid() % 256);
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Map<String, String> PARTNERS =
+            Map.of(ALPHA, BETA, BETA, ALPHA, GAMMA, DELTA, DELTA, GAMMA);
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Map<String, String> ADDRESSES =
             Map.of(
@@ -65,6 +74,10 @@ public final class PresenceBench implements AutoCloseable {
                     NETWORK + ".1",
                     BETA,
                     NETWORK + ".2",
+                    GAMMA,
+                    NETWORK + ".3",
+                    DELTA,
+                    NETWORK + ".4",
                     A,
                     NETWORK + ".101",
                     B,
@@ -82,6 +95,8 @@ public final class PresenceBench implements AutoCloseable {
     private long sequence;
     private String active = ALPHA;
     private boolean linked = true;
+    private boolean withBranch;
+    private final Map<String, String> stateOverrides = new HashMap<>();
     private final Map<String, BeanContainer> applications = new HashMap<>();
 
     /**
@@ -159,7 +174,7 @@ public final class PresenceBench implements AutoCloseable {
                         "OWN",
                         address(node),
                         "UNDERSTUDY_INSTANCE",
-                        A,
+                        isInBranch(node) ? C : A,
                         "DATA",
                         directory.resolve("presence-" + node).toString(),
                         "UNDERSTUDY_STATE_FILE",
@@ -182,24 +197,66 @@ public final class PresenceBench implements AutoCloseable {
 
     /** Tells a node's service where the database takes changes. */
     public void tell(String node, String writable) throws IOException {
-        String other = node.equals(ALPHA) ? BETA : ALPHA;
+        String other = PARTNERS.get(node);
         Path next =
                 Files.writeString(
                         Files.createDirectories(run(node)).resolve("next"),
                         "UNDERSTUDY_ACTIVE=%s\nUNDERSTUDY_OTHER_NODE=%s\nUNDERSTUDY_OWN_ADDRESS=%s\nUNDERSTUDY_OTHER_ADDRESS=%s\nUNDERSTUDY_DATABASE_1_WRITABLE=%s\n"
-                                .formatted(
-                                        active,
-                                        other,
-                                        address(node),
-                                        linked ? address(other) : "",
-                                        writable));
+                                        .formatted(
+                                                isInBranch(node) ? GAMMA : active,
+                                                other,
+                                                address(node),
+                                                linked ? address(other) : "",
+                                                writable)
+                                + groupLines(node));
         Files.move(next, run(node).resolve("state"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static boolean isInBranch(String node) {
+        return List.of(GAMMA, DELTA).contains(node);
+    }
+
+    private String groupLines(String node) {
+        String group =
+                """
+                UNDERSTUDY_PRESENCE_%1$d_GROUP=%2$s
+                UNDERSTUDY_PRESENCE_%1$d_NODES=%3$s@%4$s,%5$s@%6$s
+                UNDERSTUDY_PRESENCE_%1$d_FAILOVER=automatic
+                """;
+        String lines = group.formatted(1, "campus", ALPHA, address(ALPHA), BETA, address(BETA));
+        if (withBranch) {
+            lines += group.formatted(2, "branch", GAMMA, address(GAMMA), DELTA, address(DELTA));
+        }
+        if (isInBranch(node)) {
+            lines += "UNDERSTUDY_PRESENCE_ACTIVE=" + active + "\n";
+        }
+        return lines + stateOverrides.getOrDefault(node, "");
+    }
+
+    /** Replaces lines in the state files of these nodes; an empty text ends that. */
+    public void override(String lines, String... nodes) throws IOException {
+        List.of(nodes).forEach(node -> stateOverrides.put(node, lines));
+        tellAll();
+    }
+
+    /** Starts the group branch, and returns when all four servers work. */
+    void addBranch() throws Exception {
+        withBranch = true;
+        whole();
+    }
+
+    /** Stops the group branch, and takes it out of the domain. */
+    void removeBranch() throws Exception {
+        withBranch = false;
+        kill(GAMMA);
+        kill(DELTA);
+        whole();
     }
 
     /** Makes a node the active one of the instance that has the presence service. */
     public void activate(String node) throws IOException {
         active = node;
-        tellBoth();
+        tellAll();
     }
 
     /** As {@link #activate}, but the other node has not heard of it yet. */
@@ -211,7 +268,7 @@ public final class PresenceBench implements AutoCloseable {
     /** Cuts or restores the link between the servers. Both keep their database. */
     public void link(boolean up) throws Exception {
         linked = up;
-        tellBoth();
+        tellAll();
         until(
                 "the link has changed",
                 () ->
@@ -219,9 +276,19 @@ public final class PresenceBench implements AutoCloseable {
                                 && server(BETA).report().linked() == up);
     }
 
-    private void tellBoth() throws IOException {
-        tell(ALPHA, postgres.place().addresses());
-        tell(BETA, postgres.place().addresses());
+    private void tellAll() throws IOException {
+        for (String node : homes().keySet()) {
+            tell(node, postgres.place().addresses());
+        }
+    }
+
+    /** Returns each node with its home. */
+    private Map<String, String> homes() {
+        Map<String, String> homes = new TreeMap<>(Map.of(ALPHA, A, BETA, B));
+        if (withBranch) {
+            homes.putAll(Map.of(GAMMA, C, DELTA, D));
+        }
+        return homes;
     }
 
     /** Kills a node's ejabberd, and ends its service. */
@@ -229,17 +296,20 @@ public final class PresenceBench implements AutoCloseable {
         services.remove(node).close();
     }
 
-    /** Returns when both run, each serves its own home, and they are linked. */
+    /** Returns when all run, each serves its own home, and they are linked. */
     public void whole() throws Exception {
         linked = true;
         activate(ALPHA);
-        start(ALPHA);
-        start(BETA);
-        say(BETA, A, ServedHomes.Stage.LEFT);
-        say(ALPHA, B, ServedHomes.Stage.LEFT);
-        serve(ALPHA, A);
-        serve(BETA, B);
-        await("both servers are linked")
+        for (Map.Entry<String, String> home : homes().entrySet()) {
+            start(home.getKey());
+        }
+        for (Map.Entry<String, String> home : homes().entrySet()) {
+            say(PARTNERS.get(home.getKey()), home.getValue(), ServedHomes.Stage.LEFT);
+        }
+        for (Map.Entry<String, String> home : homes().entrySet()) {
+            serve(home.getKey(), home.getValue());
+        }
+        await("all servers are linked")
                 .atMost(LIMIT)
                 .ignoreException(ServiceException.class)
                 .until(
@@ -254,7 +324,7 @@ public final class PresenceBench implements AutoCloseable {
                                                                                         .size()
                                                                                 == 1)
                                                 .count()
-                                        == 2);
+                                        == homes().size());
     }
 
     /** Has a node serve a home, and returns when it does. */
@@ -269,9 +339,13 @@ public final class PresenceBench implements AutoCloseable {
                         "BALANCED",
                         0,
                         1000,
-                        List.of(
-                                new GroupHomes.Home(A, ALPHA, List.of()),
-                                new GroupHomes.Home(B, BETA, List.of())));
+                        homes().entrySet().stream()
+                                .sorted(Map.Entry.comparingByValue())
+                                .map(
+                                        one ->
+                                                new GroupHomes.Home(
+                                                        one.getValue(), one.getKey(), List.of()))
+                                .toList());
         ServedHomes.HomeClaim claim =
                 new ServedHomes.HomeClaim(++sequence, stage, Duration.ofHours(1).toMillis(), group);
         return JSON.readTree(send(node, "presence-homes", "PUT", "homes/" + home, claim).body())
@@ -282,6 +356,11 @@ public final class PresenceBench implements AutoCloseable {
     /** Returns whether a node's ejabberd is ready, by its own report. */
     public boolean answers(String node) throws Exception {
         return send(node, "part-presence", "GET", "report", "").body().contains("READY");
+    }
+
+    /** Returns the result of a node's health check. */
+    Health health(String node) {
+        return services.get(node).checkHealth();
     }
 
     /** Returns the answer to a node whose group has other homes. */

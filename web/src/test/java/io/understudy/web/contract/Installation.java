@@ -157,7 +157,13 @@ final class Installation {
                         "presence.certificate-file=unused.pem",
                         "presence.key-file=key");
         Map<String, String> environment = environment("alpha");
-        Path state = Files.writeString(data.resolve("run/state-without-ejabberd"), "");
+        Path state =
+                Files.write(
+                        data.resolve("run/state-without-ejabberd"),
+                        List.of(
+                                "UNDERSTUDY_PRESENCE_1_GROUP=campus",
+                                "UNDERSTUDY_PRESENCE_1_NODES=alpha@192.0.2.1,beta@192.0.2.2",
+                                "UNDERSTUDY_PRESENCE_1_FAILOVER=automatic"));
         environment.put("UNDERSTUDY_STATE_FILE", state.toString());
         opened(
                 new PresenceService(

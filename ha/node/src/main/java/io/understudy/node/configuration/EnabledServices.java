@@ -21,9 +21,11 @@ import io.understudy.node.service.BundledCommand;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -73,7 +75,7 @@ final class EnabledServices {
             List<GroupConfiguration> file,
             ValidationContext context)
             throws InvalidConfigurationException {
-        List<String> kept = new ArrayList<>();
+        Set<String> kept = new LinkedHashSet<>();
         List<Object> trees = new ArrayList<>();
         for (GroupConfiguration wanted : file) {
             GroupConfiguration existing =
@@ -82,7 +84,7 @@ final class EnabledServices {
                             .findFirst()
                             .orElse(wanted);
             EnabledServices merge = new EnabledServices(existing, wanted);
-            kept.addAll(merge.keepOmitted(file));
+            kept.addAll(merge.keepOmitted(current, file));
             trees.add(Json.STRICT.convertValue(merge.target, Object.class));
         }
         if (kept.isEmpty()) {
@@ -106,12 +108,13 @@ final class EnabledServices {
                         .toList());
     }
 
-    private List<String> keepOmitted(List<GroupConfiguration> file) {
+    private List<String> keepOmitted(
+            List<GroupConfiguration> cluster, List<GroupConfiguration> file) {
         List<String> kept = new ArrayList<>();
         for (InstanceConfiguration instance : current.instances()) {
             for (ServiceConfiguration service : instance.services()) {
                 if (service.start().equals(BundledCommand.of(service.name()))
-                        && !lists(file, instance, service.name())) {
+                        && !lists(cluster, file, instance, service.name())) {
                     keepWithDependencies(instance, service.name());
                     kept.add(service.name());
                 }
@@ -120,19 +123,35 @@ final class EnabledServices {
         return kept;
     }
 
-    /** A file may change the service's command, or run it under another name or elsewhere. */
-    private static boolean lists(
-            List<GroupConfiguration> file, InstanceConfiguration instance, String name) {
+    /**
+     * A file may change the service's command, or run it under another name or elsewhere. Another
+     * group that runs it already, as with presence, does not replace it.
+     */
+    private boolean lists(
+            List<GroupConfiguration> cluster,
+            List<GroupConfiguration> file,
+            InstanceConfiguration instance,
+            String name) {
         boolean sameName =
                 FixedParts.find(file, instance).stream()
                         .flatMap(found -> found.services().stream())
                         .anyMatch(service -> service.name().equals(name));
+        List<String> otherGroups =
+                cluster.stream()
+                        .filter(group -> !group.equals(current) && runs(group, name))
+                        .map(GroupConfiguration::name)
+                        .toList();
         return sameName
                 || file.stream()
-                        .flatMap(group -> group.instances().stream())
-                        .flatMap(any -> any.services().stream())
-                        .flatMap(service -> BuiltInServices.commandOf(service).stream())
-                        .anyMatch(name::equals);
+                        .anyMatch(
+                                group -> !otherGroups.contains(group.name()) && runs(group, name));
+    }
+
+    private static boolean runs(GroupConfiguration group, String name) {
+        return group.instances().stream()
+                .flatMap(any -> any.services().stream())
+                .flatMap(service -> BuiltInServices.commandOf(service).stream())
+                .anyMatch(name::equals);
     }
 
     private void keepWithDependencies(InstanceConfiguration instance, String service) {

@@ -2,7 +2,6 @@ package io.understudy.node.instance;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.files.DirectoryConfiguration;
-import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.service.Hook;
@@ -31,6 +30,7 @@ import io.understudy.node.address.AddressException;
 import io.understudy.node.address.VirtualAddresses;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.service.BuiltInServices;
+import io.understudy.node.service.PresenceDomain;
 import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.storage.backlog.StandbyBacklog;
@@ -57,6 +57,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The databases and services of one instance on this node, and the steps on them. */
@@ -77,6 +78,7 @@ public final class InstanceParts implements AutoCloseable {
     private final ServiceRunner services;
     private final ServiceRunner onBoth;
     private final ServiceBodies bodies;
+    private volatile PresenceDomain domain = PresenceDomain.NONE;
     private volatile VolumeWatch volumes;
     private final StandbyCopies copies;
     private final ReplicatedFiles files;
@@ -112,7 +114,7 @@ public final class InstanceParts implements AutoCloseable {
         for (DatabaseConfiguration database : configured.databases()) {
             engines.put(database.name(), made.engine(this, database));
         }
-        this.bodies = made.bodies(configured.name(), engines.values());
+        this.bodies = made.bodies(configured.name(), this::databaseAccess);
 
         this.services = made.services(configured.running(RunsOn.ACTIVE), settings, bodies, changes);
         this.onBoth = made.services(configured.running(RunsOn.BOTH), settings, bodies, changes);
@@ -136,9 +138,21 @@ public final class InstanceParts implements AutoCloseable {
         return configured;
     }
 
-    /** Names the instance's group; before {@link #begin}, and at each change. */
-    public void belongTo(GroupConfiguration group) {
-        bodies.belongTo(group);
+    /** Names the chat domain of the instance's group; before {@link #begin}, and at each change. */
+    public void belongTo(PresenceDomain served) {
+        domain = served;
+        bodies.belongTo(served);
+    }
+
+    /** Returns the instance of another group whose database the presence service here uses. */
+    public Optional<InstanceConfiguration> databaseOwner() {
+        return domain.databaseFor(configured.name());
+    }
+
+    private List<DatabaseAccess> databaseAccess() {
+        return databaseOwner()
+                .map(owner -> List.of(DomainDatabase.access(made, owner)))
+                .orElseGet(() -> engines.values().stream().map(Replica::access).toList());
     }
 
     /** Starts what runs on both nodes, whoever serves; it goes on until {@link #close}. */
@@ -159,8 +173,14 @@ public final class InstanceParts implements AutoCloseable {
                 .anyMatch(s -> s.runs() == RunsOn.BOTH && s.name().equals(service));
     }
 
-    /** Tells those services who serves, at which addresses, and where the databases are. */
-    public void tell(Optional<NodeName> active) {
+    /**
+     * Tells those services who serves, at which addresses, and where the databases are.
+     *
+     * @param holderOf returns the node that holds an instance of another group
+     */
+    public void tell(
+            Optional<NodeName> active,
+            Function<InstanceConfiguration, Optional<NodeName>> holderOf) {
         if (!hasOnBoth()) {
             return;
         }
@@ -184,6 +204,17 @@ public final class InstanceParts implements AutoCloseable {
             lines.put(prefix + "_OWN", place(own.host(), own.port()));
             lines.put(prefix + "_WRITABLE", server.isEmpty() ? "" : place(server, own.port()));
         }
+        lines.putAll(domain.lines(made::address));
+        Optional<InstanceConfiguration> owner = databaseOwner();
+        owner.flatMap(holderOf)
+                .ifPresent(
+                        holder -> {
+                            int port = owner.get().databases().get(0).port();
+                            lines.put("UNDERSTUDY_PRESENCE_ACTIVE", holder.value());
+                            lines.put(
+                                    "UNDERSTUDY_DATABASE_1_WRITABLE",
+                                    place(made.address(holder), port));
+                        });
         bodies.state().tell(lines);
     }
 

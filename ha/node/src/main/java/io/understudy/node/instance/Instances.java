@@ -30,6 +30,7 @@ import io.understudy.node.service.Ticks;
 import io.understudy.storage.ReplicatingEngine;
 import io.understudy.storage.directory.FileReplication;
 import io.understudy.storage.registry.StorageEngines;
+import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Replica;
@@ -38,7 +39,6 @@ import io.understudy.storage.replica.Seeds;
 import io.understudy.storage.replica.Upstream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -143,14 +143,8 @@ public record Instances(
                 .orElse(null);
     }
 
-    ServiceBodies bodies(InstanceName instance, Collection<Replica> engines) {
-        return new ServiceBodies(
-                instance,
-                node,
-                data,
-                children,
-                jdbc,
-                () -> engines.stream().map(Replica::access).toList());
+    ServiceBodies bodies(InstanceName instance, Supplier<List<DatabaseAccess>> databases) {
+        return new ServiceBodies(instance, node, data, children, jdbc, databases);
     }
 
     ServiceRunner services(
@@ -248,6 +242,11 @@ public record Instances(
         } catch (ExecutionException | TimeoutException unknown) {
             return Optional.empty();
         }
+    }
+
+    /** Returns a member's address; empty text if the node file does not have that member. */
+    String address(NodeName name) {
+        return member(name).map(Member::address).orElse("");
     }
 
     Optional<Member> member(NodeName name) {

@@ -1,8 +1,10 @@
 package io.understudy.node.recovery;
 
+import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.node.instance.InstanceParts;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -17,6 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -52,6 +56,7 @@ final class Observations {
     private final Executor workers;
     private final LongSupplier nanos;
     private final Runnable changed;
+    private final Function<InstanceConfiguration, Optional<NodeName>> holderOf;
     private final Map<InstanceName, Observed> observed = new ConcurrentHashMap<>();
     private final Map<InstanceName, Long> observingSince = new ConcurrentHashMap<>();
     private final Set<InstanceName> telling = ConcurrentHashMap.newKeySet();
@@ -62,19 +67,22 @@ final class Observations {
     /**
      * @param timer must not be held up
      * @param changed told when anything observed is not as it was
+     * @param holderOf returns the node that holds an instance of another group
      */
     Observations(
             Map<InstanceName, InstanceLoop> loops,
             ScheduledExecutorService timer,
             Executor workers,
             LongSupplier nanos,
-            Runnable changed) {
+            Runnable changed,
+            Function<InstanceConfiguration, Optional<NodeName>> holderOf) {
         this.loops = loops;
         this.timer = timer;
         this.workers = workers;
         this.nanos = nanos;
         this.lastRound = nanos.getAsLong();
         this.changed = changed;
+        this.holderOf = holderOf;
     }
 
     Observed of(InstanceName instance) {
@@ -110,6 +118,7 @@ final class Observations {
                 soon(instance);
             } else if (seldom
                     || second && parts.hasOnBoth()
+                    || parts.databaseOwner().isPresent()
                     || parts.volumes().watches()
                     || !observed.containsKey(instance)) {
                 quick.add(instance);
@@ -199,7 +208,7 @@ final class Observations {
             workers.execute(
                     () -> {
                         try {
-                            loop.parts().tell(loop.situation().lease().holder());
+                            loop.parts().tell(loop.situation().lease().holder(), holderOf);
                         } finally {
                             telling.remove(instance);
                         }

@@ -40,6 +40,7 @@ import io.understudy.node.instance.LeftCopies;
 import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
 import io.understudy.node.report.ReadReports;
+import io.understudy.node.service.PresenceDomain;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
@@ -47,6 +48,7 @@ import io.understudy.text.PhrasedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,6 +64,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** All instances of this node: their loops, fed with what is observed here and told by peers. */
 public final class Recoveries implements AutoCloseable, HeartbeatListener {
@@ -130,7 +133,12 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         this.nudge = coalesced(NUDGES_APART, around.peering().heartbeat()::nudge);
         this.observations =
                 new Observations(
-                        loops, around.timer(), around.workers(), around.nanos(), report::ask);
+                        loops,
+                        around.timer(),
+                        around.workers(),
+                        around.nanos(),
+                        report::ask,
+                        this::reportedHolder);
         around.leases().whenFreed(name -> loop(name).ifPresent(l -> l.post(new Event.Wake(true))));
         around.guard().leases().ifPresent(guard -> guard.whenFrozen(this::frozen));
         around.peering().heartbeat().listen(around.happenings());
@@ -193,6 +201,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         Optional<Duration> leastLease =
                 around.peering().node().arbiter().map(ArbiterSettings::leastLease);
         for (GroupConfiguration group : groups) {
+            PresenceDomain domain = PresenceDomain.of(groups, group);
             for (InstanceConfiguration instance : group.instances()) {
                 if (instance.concerns(self)) {
                     wanted.add(instance.name());
@@ -200,7 +209,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                     boolean guarded = around.guard().leases().isPresent();
                     place(
                             guarded ? settings.guarded(instance.freezes()) : settings,
-                            group,
+                            domain,
                             instance);
                 }
             }
@@ -220,8 +229,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         configure(configured);
     }
 
-    private void place(
-            Settings settings, GroupConfiguration group, InstanceConfiguration instance) {
+    private void place(Settings settings, PresenceDomain domain, InstanceConfiguration instance) {
         InstanceName name = instance.name();
         if (stopping.contains(name)) {
             // Wanted again before it was down: it is made anew when it is.
@@ -229,7 +237,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         }
         InstanceLoop present = loops.get(name);
         if (present != null) {
-            present.parts().belongTo(group);
+            present.parts().belongTo(domain);
             change(present, settings, instance);
             return;
         }
@@ -245,7 +253,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                             },
                             (database, result) ->
                                     around.happenings().copied(name, database, result));
-            parts.belongTo(group);
+            parts.belongTo(domain);
             InstanceLoop loop = new InstanceLoop(settings, parts, around, this);
             loops.put(name, loop);
             around.maintenance().bind(name, loop);
@@ -619,6 +627,16 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         Moment now = new Moment(around.nanos().getAsLong());
         return now.isAfter(around.peering().heartbeat().facts(node).since().plus(FIGURES_EVERY))
                 && read.isStale(node, now);
+    }
+
+    /** Returns the latest lease holder that the nodes of another group have reported. */
+    private Optional<NodeName> reportedHolder(InstanceConfiguration instance) {
+        return Stream.of(instance.home(), instance.backup())
+                .flatMap(node -> around.peering().reports().of(node).flatMap(read::of).stream())
+                .map(content -> content.instances().get(instance.name().value()))
+                .filter(of -> of != null && of.holder() != null)
+                .max(Comparator.comparingLong(NodeReport.OfInstance::leaseEpoch))
+                .map(of -> NodeName.of(of.holder()));
     }
 
     /** Returns the reader of peers' reports. */

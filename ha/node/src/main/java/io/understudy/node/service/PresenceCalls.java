@@ -2,7 +2,6 @@ package io.understudy.node.service;
 
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
-import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.json.Json;
 import io.understudy.text.PhrasedIOException;
@@ -16,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -58,25 +58,19 @@ final class PresenceCalls {
         file = data.resolve("run").resolve("presence-homes");
     }
 
-    void belongTo(GroupConfiguration configured, InstanceName instance) {
-        if (configured.instances().stream()
-                .noneMatch(one -> one.name().equals(instance) && hasUsers(one))) {
+    /** The first group decides how users are assigned, and when they log in again. */
+    void belongTo(PresenceDomain domain, InstanceName instance) {
+        List<InstanceConfiguration> homes = domain.homes();
+        if (homes.stream().noneMatch(one -> one.name().equals(instance))) {
             return;
         }
+        GroupConfiguration first = domain.groups().get(0);
         group =
                 Map.of(
-                        "assignment", configured.assignment().name(),
-                        "reloginLeastMillis", configured.timers().reloginLeast().toMillis(),
-                        "reloginMostMillis", configured.timers().reloginMost().toMillis(),
-                        "homes",
-                                configured.instances().stream()
-                                        .filter(PresenceCalls::hasUsers)
-                                        .map(PresenceCalls::home)
-                                        .toList());
-    }
-
-    private static boolean hasUsers(InstanceConfiguration instance) {
-        return instance.services().stream().anyMatch(one -> one.kind() == ServiceKind.USERS);
+                        "assignment", first.assignment().name(),
+                        "reloginLeastMillis", first.timers().reloginLeast().toMillis(),
+                        "reloginMostMillis", first.timers().reloginMost().toMillis(),
+                        "homes", homes.stream().map(PresenceCalls::home).toList());
     }
 
     private static Map<String, Object> home(InstanceConfiguration instance) {

@@ -1,6 +1,5 @@
 package io.understudy.node.service;
 
-import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -58,11 +57,11 @@ public final class ServiceBodies {
     }
 
     /**
-     * Names the group whose homes the presence server is told; before the first start, and at each
+     * Names the domain whose homes the presence server is told; before the first start, and at each
      * change.
      */
-    public void belongTo(GroupConfiguration group) {
-        presence.belongTo(group, instance);
+    public void belongTo(PresenceDomain domain) {
+        presence.belongTo(domain, instance);
     }
 
     /** Returns the file that tells services on both nodes who serves. */

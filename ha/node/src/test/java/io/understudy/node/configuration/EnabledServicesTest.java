@@ -90,6 +90,19 @@ class EnabledServicesTest {
     }
 
     @Test
+    void furtherPresenceGroupIsKeptAlthoughTheFileListsTheServiceInTheFirst() throws Exception {
+        String first = OLD + enabled("presence");
+        String further = "---\ngroup: branch\nnodes: [gamma, delta]\ninstances:\n- name: chat-c\n";
+        String current =
+                first
+                        + further
+                        + "  services:\n"
+                        + enabled("presence")
+                        + "  - {name: users, kind: users}\n";
+        assertEquals(List.of(), differences(current, first + further));
+    }
+
+    @Test
     void fileThatListsTheServiceIsAppliedAsWrittenAndReportsTheEndOfBackups() throws Exception {
         String current = BACKED_UP + enabled("radius");
         String file = OLD + enabled("radius").replace("radius.properties", "other.properties");

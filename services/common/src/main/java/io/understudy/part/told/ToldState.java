@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The node's word to a part, in a file that changes while it runs: which node is active, and where
@@ -77,6 +79,16 @@ public final class ToldState {
 
     private Optional<String> told(String name) {
         return Optional.of(state().getProperty(name, "")).filter(value -> !value.isEmpty());
+    }
+
+    /** Returns the lines whose names start with a prefix, by the rest of their names. */
+    public Map<String, String> withPrefix(String prefix) {
+        Properties now = state();
+        return now.stringPropertyNames().stream()
+                .filter(name -> name.startsWith(prefix))
+                .collect(
+                        Collectors.toMap(
+                                name -> name.substring(prefix.length()), now::getProperty));
     }
 
     /** Returns the instance's virtual addresses. */

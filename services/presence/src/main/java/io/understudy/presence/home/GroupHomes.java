@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The homes of a group, as its node tells them.
+ * The homes of all groups of the domain, as a node tells them.
  *
  * @param assignment {@code BALANCED}, {@code ACTIVE_STANDBY} or {@code NONE}
  */

@@ -4,6 +4,7 @@ import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
 import io.understudy.part.told.ToldState;
+import io.understudy.presence.home.DomainGroups;
 import io.understudy.presence.home.GroupHomes;
 import io.understudy.presence.home.HomeBook;
 import io.understudy.presence.home.ServedHomes;
@@ -15,6 +16,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +74,11 @@ final class BookRounds implements Closeable {
     }
 
     private void talk() throws SQLException {
-        Optional<GroupHomes> group = served.group();
+        DomainGroups domain = DomainGroups.read(told);
+        boolean first = domain.isInFirstGroup(settings.node());
+        List<String> others = domain.nodesOfOtherGroups(settings.node());
+        // A group that is being removed must not write its homes again.
+        Optional<GroupHomes> group = served.group().filter(any -> first);
         if (group.isPresent() && !group.equals(adopted)) {
             HomeBook.adopt(connection, group.get());
             connection.commit();
@@ -83,15 +89,19 @@ final class BookRounds implements Closeable {
         ServerBook.upgraded(connection, settings.node(), upgraded.number(), upgraded.trouble());
         ServerBook.Wishes wishes =
                 ServerBook.report(connection, settings.node(), keeper.standing().report());
-        if (told.isActive(settings.node())) {
-            ServerBook.keepOnly(connection, List.of(settings.node(), told.otherNode().orElse("")));
+        if (first && told.isActive(settings.node())) {
+            List<String> nodes = new ArrayList<>(others);
+            nodes.addAll(List.of(settings.node(), told.otherNode().orElse("")));
+            ServerBook.keepOnly(connection, nodes);
             PresenceTables.tidy(connection);
             if (settings.features().archiveRetention().isPresent()) {
                 PresenceTables.expireArchive(
                         connection, settings.features().archiveRetention().get());
             }
         }
-        Booked booked = new Booked(HomeBook.group(connection), wishes);
+        Booked booked =
+                new Booked(
+                        HomeBook.group(connection), wishes, ServerBook.working(connection, others));
         connection.commit();
         keeper.hear(booked);
     }

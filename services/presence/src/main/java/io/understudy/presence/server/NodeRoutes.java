@@ -39,7 +39,7 @@ final class NodeRoutes implements ControlRoutes {
     private HomeAnswer claim(ControlRequest inquiry) throws ServiceException {
         ServedHomes.HomeClaim said = inquiry.as(ServedHomes.HomeClaim.class);
         String home = inquiry.name();
-        // Two groups would take one another's homes from the users.
+        // A group outside this domain would take its homes from the users.
         if (said.group().homes().stream()
                 .noneMatch(one -> one.name().equals(settings.instance()))) {
             return new HomeAnswer(

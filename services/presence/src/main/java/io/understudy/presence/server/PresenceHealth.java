@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that ejabberd answers at the client port and reaches the other node. The service restarts
+ * Checks that ejabberd answers at the client port and reaches the other nodes. The service restarts
  * a hung ejabberd itself, so the node is never asked to restart the service for it.
  */
 final class PresenceHealth {
@@ -57,13 +57,17 @@ final class PresenceHealth {
         if (silent.isPresent()) {
             return PortProbe.noAnswer(Health.Status.BLOCKED, silent.get());
         }
+        Optional<String> unreachable = keeper.standing().unreachable();
+        if (unreachable.isPresent()) {
+            return noLink(Health.Status.DEGRADED, unreachable.get());
+        }
         return report.linked() || told.standsAlone()
                 ? Health.HEALTHY
-                : Health.of(
-                        Health.Status.PEER_UNREACHABLE,
-                        "heard.health-presence-link",
-                        told.otherNode().orElse(""),
-                        settings.linkPort());
+                : noLink(Health.Status.PEER_UNREACHABLE, told.otherNode().orElse(""));
+    }
+
+    private Health noLink(Health.Status status, String node) {
+        return Health.of(status, "heard.health-presence-link", node, settings.linkPort());
     }
 
     private List<InetAddress> targets() {

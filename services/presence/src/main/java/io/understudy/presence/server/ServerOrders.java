@@ -6,6 +6,7 @@ import io.understudy.presence.ejabberd.Ejabberd;
 import io.understudy.presence.ejabberd.EjabberdFiles;
 import io.understudy.presence.ejabberd.UploadDirectories;
 import io.understudy.presence.home.Arrivals;
+import io.understudy.presence.home.DomainGroups;
 import io.understudy.presence.home.GroupHomes;
 import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.home.Waves;
@@ -42,10 +43,12 @@ final class ServerOrders {
     private final LongSupplier nanos;
     private final UploadDirectories uploads;
     private final Arrivals arrivals = new Arrivals();
+    private final MissingLinks missingLinks = new MissingLinks();
+    private DomainGroups domain;
     private Map<String, Object> said = Map.of();
     private long saidAt;
     private long waveAt;
-    private Heard heard = new Heard(false, List.of(), false);
+    private Heard heard = new Heard(List.of(), List.of(), false);
     private SessionCount sessions = SessionCount.NONE;
     private int going;
     private Set<String> sentAhead = Set.of();
@@ -55,9 +58,15 @@ final class ServerOrders {
     /**
      * The server's answer to where things are.
      *
+     * @param links the Erlang names of the servers to which it is linked
      * @param deaf the addresses at which it should listen and cannot
      */
-    record Heard(boolean linked, List<String> deaf, boolean queriesFail) {}
+    record Heard(List<String> links, List<String> deaf, boolean queriesFail) {
+
+        boolean reaches(String address) {
+            return links.contains(EjabberdFiles.nodeAt(address));
+        }
+    }
 
     record Going(int going) {}
 
@@ -79,11 +88,12 @@ final class ServerOrders {
     /** Gives the orders that are due, and returns how things stand. */
     ServerStanding give(Optional<Booked> booked) throws IOException, InterruptedException {
         long now = nanos.getAsLong();
+        domain = DomainGroups.read(told);
         List<String> serves = served.served();
         Optional<GroupHomes> group = served.group().or(() -> booked.map(Booked::group));
         Map<String, Object> state = state(serves, group, booked);
         if (!state.equals(said) || now - saidAt >= TELL_EVERY.toNanos() || !server.lives()) {
-            if (!state.equals(said)) {
+            if (!state.equals(said) && domain.isInFirstGroup(settings.node())) {
                 uploads.prepare(told.isActive(settings.node()));
             }
             heard = server.order("tell", state, Heard.class);
@@ -93,15 +103,15 @@ final class ServerOrders {
         }
         Map<String, Duration> leaving = served.leaving();
         markLeaving(leaving.keySet());
-        if (booked.isPresent() && heard.linked()) {
+        if (booked.isPresent() && isLinked()) {
             markWished(booked.get(), serves);
         }
-        if (group.isPresent() && heard.linked()) {
+        if (group.isPresent() && isLinked()) {
             List<String> staying =
                     serves.stream().filter(one -> !leaving.containsKey(one)).toList();
             markStrays(group.get(), arrivals.due(staying, now));
         }
-        if (going > 0 && heard.linked() && now - waveAt >= 0) {
+        if (going > 0 && isLinked() && now - waveAt >= 0) {
             int least =
                     Waves.least(going, leaving.values().stream().min(Comparator.naturalOrder()));
             going =
@@ -125,23 +135,42 @@ final class ServerOrders {
         ServerReport.State how =
                 deaf.isEmpty() ? ServerReport.State.READY : ServerReport.State.BROKEN;
         ServerReport report =
-                new ServerReport(how, server.version(), deaf, heard.linked(), serves, sessions);
+                new ServerReport(how, server.version(), deaf, isLinked(), serves, sessions);
         return new ServerStanding(
                 report,
-                going == 0 || !heard.linked() ? leaving.keySet() : Set.of(),
-                heard.queriesFail());
+                going == 0 || !isLinked() ? leaving.keySet() : Set.of(),
+                heard.queriesFail(),
+                missingLinks.lasting(unlinked(booked), now));
+    }
+
+    /** Returns whether there is a server to which sessions can be sent. */
+    private boolean isLinked() {
+        return told.otherAddress().map(heard::reaches).orElse(!heard.links().isEmpty());
+    }
+
+    /** Returns the nodes of other groups whose servers work, but are not linked to this one. */
+    private List<String> unlinked(Optional<Booked> booked) {
+        return domain.nodesOfOtherGroups(settings.node()).stream()
+                .filter(
+                        node ->
+                                booked.filter(one -> one.otherGroups().containsKey(node))
+                                        .isPresent())
+                .filter(node -> !heard.reaches(domain.addresses().get(node)))
+                .toList();
     }
 
     private Map<String, Object> state(
             List<String> serves, Optional<GroupHomes> group, Optional<Booked> booked) {
         List<GroupHomes.Home> homes = group.map(GroupHomes::homes).orElse(List.of());
-        boolean dual = booked.map(one -> one.wishes().dual()).orElse(false);
+        boolean dual =
+                booked.map(one -> one.wishes().dual()).orElse(false)
+                        && domain.hasHighAvailability(settings.node());
         boolean drained = booked.map(one -> one.wishes().drained()).orElse(false);
-        Map<String, Object> state = new HashMap<>();
+        Map<String, Object> state = new HashMap<>(links());
         state.put("database", told.writable().map(DatabaseAddress::of).orElse(null));
-        state.put("peer", told.otherAddress().map(EjabberdFiles::nodeAt).orElse(""));
-        state.put("active", told.isActive(settings.node()));
-        state.put("uploads", uploads.description());
+        boolean first = domain.isInFirstGroup(settings.node());
+        state.put("active", first && told.isActive(settings.node()));
+        state.put("uploads", first ? uploads.description() : null);
         state.put("loginsPerSecond", settings.loginsPerSecond());
         state.put("dual", dual && !drained);
         state.put(
@@ -166,19 +195,53 @@ final class ServerOrders {
                                                 forClients(
                                                         group.orElseThrow(),
                                                         one,
-                                                        serves.contains(one.name()),
+                                                        hostOf(one, serves, booked),
                                                         dual))));
         return state;
     }
 
+    /** Returns the other servers: all of them, that of this group, and that of the rooms. */
+    private Map<String, Object> links() {
+        Optional<String> partner = told.otherAddress();
+        Optional<String> rooms =
+                domain.isInFirstGroup(settings.node())
+                        ? partner
+                        : domain.active().map(domain.addresses()::get);
+        Stream<String> otherGroups =
+                domain.nodesOfOtherGroups(settings.node()).stream().map(domain.addresses()::get);
+        return Map.of(
+                "peers",
+                        Stream.concat(partner.stream(), otherGroups)
+                                .map(EjabberdFiles::nodeAt)
+                                .toList(),
+                "partner", partner.map(EjabberdFiles::nodeAt).orElse(""),
+                "rooms", rooms.map(EjabberdFiles::nodeAt).orElse(""));
+    }
+
+    /** A home without an address is reached at that of its active node. */
+    private String hostOf(GroupHomes.Home home, List<String> serves, Optional<Booked> booked) {
+        if (!home.address().isEmpty()) {
+            return home.address();
+        }
+        if (serves.contains(home.name())) {
+            return told.ownAddress().orElse("");
+        }
+        return booked.stream()
+                .flatMap(one -> one.otherGroups().entrySet().stream())
+                .filter(server -> server.getValue().contains(home.name()))
+                .flatMap(server -> Stream.ofNullable(domain.addresses().get(server.getKey())))
+                .findFirst()
+                .or(told::otherAddress)
+                .orElse("");
+    }
+
     /** The backup is the other node, also for a client that has come here before its home. */
     private Map<String, String> forClients(
-            GroupHomes group, GroupHomes.Home home, boolean here, boolean dual) {
-        String own = told.ownAddress().orElse("");
-        String other = told.otherAddress().orElse("");
+            GroupHomes group, GroupHomes.Home home, String host, boolean dual) {
         return Map.of(
-                "host", home.address().isEmpty() ? here ? own : other : home.address(),
-                "backup", other,
+                "host", host,
+                "virtual", Boolean.toString(!home.address().isEmpty()),
+                "backup", told.otherAddress().orElse(""),
                 "port", Integer.toString(settings.port()),
                 "dual", Boolean.toString(dual),
                 "relogin-least", Long.toString(group.reloginLeastMillis()),
@@ -187,8 +250,9 @@ final class ServerOrders {
 
     /** The users of a home that moves go ahead to the other node's own address. */
     private void markLeaving(Set<String> leaving) throws IOException, InterruptedException {
-        if (!sentAhead.containsAll(leaving) && heard.linked()) {
-            mark(leaving.stream().filter(home -> !sentAhead.contains(home)), home -> "", false);
+        if (!sentAhead.containsAll(leaving) && isLinked()) {
+            String other = told.otherAddress().orElse("");
+            mark(leaving.stream().filter(home -> !sentAhead.contains(home)), home -> other, false);
         }
         sentAhead = leaving;
     }
@@ -199,7 +263,10 @@ final class ServerOrders {
         Map<String, String> elsewhere =
                 booked.group().homes().stream()
                         .filter(one -> !serves.contains(one.name()))
-                        .collect(Collectors.toMap(GroupHomes.Home::name, GroupHomes.Home::address));
+                        .collect(
+                                Collectors.toMap(
+                                        GroupHomes.Home::name,
+                                        one -> hostOf(one, serves, Optional.of(booked))));
         Optional<List<String>> drained =
                 Optional.of(serves).filter(any -> booked.wishes().drained());
         boolean drain = drained.isPresent() && !drained.equals(drainedWhile);
@@ -230,17 +297,17 @@ final class ServerOrders {
 
     private void mark(Stream<String> homes, UnaryOperator<String> address, boolean inactiveToo)
             throws IOException, InterruptedException {
-        String other = told.otherAddress().orElse("");
         Map<String, Object> to = new HashMap<>();
-        homes.forEach(
-                home ->
-                        to.put(
-                                home,
-                                Map.of(
-                                        "host",
-                                        address.apply(home).isEmpty() ? other : address.apply(home),
-                                        "port",
-                                        settings.port())));
+        homes.filter(home -> !address.apply(home).isEmpty())
+                .forEach(
+                        home ->
+                                to.put(
+                                        home,
+                                        Map.of(
+                                                "host",
+                                                address.apply(home),
+                                                "port",
+                                                settings.port())));
         going =
                 server.order("mark", Map.of("to", to, "inactive", inactiveToo), Going.class)
                         .going();

@@ -12,15 +12,21 @@ import java.util.Set;
  * A presence server's state after its last orders.
  *
  * @param emptied the homes that are about to leave, and have no user left to send ahead
+ * @param unreachable a node of another group whose server works, and to which there is no link
  */
-record ServerStanding(ServerReport report, Set<String> emptied, boolean queriesFail) {
+record ServerStanding(
+        ServerReport report,
+        Set<String> emptied,
+        boolean queriesFail,
+        Optional<String> unreachable) {
 
     /** Returns that of a server which does not run. */
     static ServerStanding down(ServerReport.State state, String trouble) {
         return new ServerStanding(
                 new ServerReport(state, "", trouble, false, List.of(), SessionCount.NONE),
                 Set.of(),
-                false);
+                false,
+                Optional.empty());
     }
 
     /**

@@ -113,7 +113,9 @@ public record PresenceSettings(
                 prefix,
                 file.path(PresenceKeys.TABLES).orElse(prefix.resolve("share/ejabberd/sql/pg.sql")),
                 file.text(PresenceKeys.UPGRADE_COMMAND).filter(command -> !command.isEmpty()),
-                needed(file.toldDatabase("understudy-presence"), "a database in its instance"),
+                needed(
+                        file.toldDatabase("understudy-presence"),
+                        "a database in its instance, or presence with a database in another group"),
                 state,
                 file.dataDirectory().orElse(state.getParent().resolveSibling("presence")));
     }

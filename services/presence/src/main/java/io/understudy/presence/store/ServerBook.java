@@ -6,6 +6,7 @@ import io.understudy.presence.view.ServerReport;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /** The servers' reports and the operators' wishes, by which either node's console knows both. */
 public final class ServerBook {
@@ -40,6 +41,21 @@ public final class ServerBook {
                 .orElseThrow();
     }
 
+    /** Returns those of these nodes whose servers are ready now, with the homes that they serve. */
+    public static Map<String, List<String>> working(Connection connection, List<String> nodes)
+            throws SQLException {
+        if (nodes.isEmpty()) {
+            return Map.of();
+        }
+        return BoundSql.byFirst(
+                connection,
+                "SELECT node, ARRAY(SELECT json_array_elements_text(report::json -> 'serves'))"
+                        + " FROM understudy_presence_server WHERE node = ANY (?)"
+                        + " AND seen > now() - interval '5 seconds' AND report::json ->> 'state' = 'READY'",
+                row -> List.of((String[]) row.getArray(2).getArray()),
+                nodes);
+    }
+
     /**
      * Notes the end of an upgrade.
      *
@@ -57,7 +73,7 @@ public final class ServerBook {
                 number);
     }
 
-    /** Forgets the servers of nodes that have left the pair. */
+    /** Forgets the servers of nodes that have left the domain. */
     public static void keepOnly(Connection connection, List<String> nodes) throws SQLException {
         BoundSql.change(
                 connection, "DELETE FROM understudy_presence_server WHERE node <> ALL (?)", nodes);

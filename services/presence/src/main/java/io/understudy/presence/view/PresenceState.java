@@ -3,12 +3,14 @@ package io.understudy.presence.view;
 import java.util.List;
 
 /**
- * The users of a pair, and where they are.
+ * The users of a chat domain, and where they are.
  *
- * @param assignment the group's: {@code BALANCED}, {@code ACTIVE_STANDBY} or {@code NONE}
- * @param dualRegistration whether clients may hold an inactive session
+ * @param assignment the first group's: {@code BALANCED}, {@code ACTIVE_STANDBY} or {@code NONE}
+ * @param dualRegistration whether clients may hold an inactive session, in groups with high
+ *     availability
  * @param homeless how many users have no home, and so cannot log in
  * @param waiting how many messages no recipient has acknowledged yet
+ * @param groups the one with the database first; none from a node of an earlier release
  */
 public record PresenceState(
         String domain,
@@ -19,4 +21,10 @@ public record PresenceState(
         long homeless,
         long waiting,
         List<UserHome> homes,
-        List<PresenceServer> servers) {}
+        List<PresenceServer> servers,
+        List<PresenceGroup> groups) {
+
+    public PresenceState {
+        groups = groups == null ? List.of() : List.copyOf(groups);
+    }
+}

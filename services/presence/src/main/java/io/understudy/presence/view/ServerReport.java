@@ -6,7 +6,7 @@ import java.util.List;
  * A presence server's word on itself.
  *
  * @param trouble why it is broken; else empty
- * @param linked whether it reaches the other node's server
+ * @param linked whether it reaches the other server of its group; without one, any other server
  * @param serves the homes whose users it has taken
  * @param sessions its sessions now
  */

@@ -244,7 +244,8 @@ mark_strays(To, Virtual) ->
 
 %% A wave is smaller by those who still wait at the other server. One that is starting has no count.
 wave(Least, Most) ->
-    Waiting = [Count || {ok, Count} <- erpc:multicall(nodes(), ?MODULE, arriving, [], ?ASK_MILLIS),
+    Partner = understudy_link:linked(partner),
+    Waiting = [Count || {ok, Count} <- erpc:multicall(Partner, ?MODULE, arriving, [], ?ASK_MILLIS),
                         is_integer(Count)],
     wave(case Waiting of [Count] -> max(Least, Most - Count); _ -> Least end).
 

@@ -1,9 +1,9 @@
-%% The link between the two servers: it carries sessions over, and tells contacts of those that were
-%% lost with the other server and did not come back.
+%% The links between the servers of all groups: they carry sessions over, and tell contacts of those
+%% that were lost with another server and did not come back.
 -module(understudy_link).
 
--export([start/0, is_linked/0, changed/2, wake/1, wake_after_changes/1, notify_room/2, lost/1,
-         key/3]).
+-export([start/0, linked/1, is_complete/0, changed/2, wake/1, wake_after_changes/1, notify_room/2,
+         lost/1, key/3]).
 
 -include("xmpp.hrl").
 -include("ejabberd_sm.hrl").
@@ -26,36 +26,58 @@ start() ->
     end),
     mod_understudy:keep(understudy_dialling, fun dial/0).
 
-is_linked() -> nodes() /= [].
+%% Returns, as a list of at most one, the linked server that has a role: `partner' is the other one
+%% of this group, and `rooms' the one to which stanzas for rooms are forwarded.
+-spec linked(partner | rooms) -> [node()].
+linked(Role) ->
+    Name = mod_understudy:told(atom_to_binary(Role)),
+    [Node || Node <- nodes(), atom_to_binary(Node) == Name].
 
-%% A session of this server has changed; the caller may wait a moment until the other knows.
+%% Returns whether there are other servers, and all of them are linked.
+-spec is_complete() -> boolean().
+is_complete() -> nodes() /= [] andalso peers() -- nodes() == [].
+
+peers() ->
+    case mod_understudy:told(<<"peers">>) of
+        undefined -> nodes();
+        Names -> [binary_to_atom(Name) || Name <- Names]
+    end.
+
+%% A session of this server has changed; the caller may wait a moment until the others know.
 changed(Key, Wait) ->
-    case {whereis(?MODULE), Wait andalso is_linked()} of
+    case {whereis(?MODULE), Wait andalso nodes() /= []} of
         {undefined, _} ->
             ok;
         {Link, false} ->
             Link ! {changed, Key, none},
             ok;
         {Link, true} ->
-            Alias = alias([reply]),
+            Alias = alias(),
             Link ! {changed, Key, Alias},
-            receive {Alias, known} -> ok
-            after ?CONFIRM_MILLIS ->
-                unalias(Alias),
-                receive {Alias, known} -> ok after 0 -> ok end
-            end
+            await_known(Alias, length(nodes()), erlang:monotonic_time(millisecond) + ?CONFIRM_MILLIS),
+            unalias(Alias),
+            flush(Alias)
     end.
 
-%% A user's sessions at both servers look for mail.
+await_known(_Alias, 0, _Deadline) ->
+    ok;
+await_known(Alias, Count, Deadline) ->
+    receive {Alias, known} -> await_known(Alias, Count - 1, Deadline)
+    after max(0, Deadline - erlang:monotonic_time(millisecond)) -> ok
+    end.
+
+flush(Alias) -> receive {Alias, known} -> flush(Alias) after 0 -> ok end.
+
+%% A user's sessions at all servers look for mail.
 wake(User) ->
     understudy_delivery:wake(User),
     [erlang:send({?MODULE, Node}, {wake, User}, [noconnect, nosuspend]) || Node <- nodes()],
     ok.
 
-%% As wake/1, but the other server first learns of the changes that this one has reported.
+%% As wake/1, but the other servers first learn of the changes that this one has reported.
 wake_after_changes(User) -> [Link ! {wake_all, User} || Link <- [whereis(?MODULE)], is_pid(Link)].
 
-%% Sends an event to a room's occupants at both servers.
+%% Sends an event to a room's occupants at all servers.
 notify_room(Room, Event) ->
     understudy_room_messages:notify(Room, Event),
     [erlang:send({?MODULE, Node}, {room, Room, Event}, [noconnect, nosuspend]) || Node <- nodes()].
@@ -69,7 +91,7 @@ lost(Sessions) ->
         lists:foreach(fun show_gone/1, Shown)
     end).
 
-%% TLS asks for the key that both nodes have.
+%% TLS asks for the key that all nodes have.
 key(psk, _Identity, File) -> file:read_file(File).
 
 %% `Peers' have been sent all sessions, and are sent each change.
@@ -149,11 +171,10 @@ show_gone(#jid{luser = User, lserver = Host, lresource = Resource} = Jid) ->
     [ejabberd_router:route(#presence{type = unavailable, from = Jid, to = To})
      || not IsBack(), To <- [jid:remove_resource(Jid) | Contacts]].
 
+%% A host that is down keeps its call waiting for seconds, and must not delay the others.
 dial() ->
-    case mod_understudy:told(<<"peer">>) of
-        undefined -> ok;
-        <<>> -> lists:foreach(fun erlang:disconnect_node/1, nodes());
-        Peer -> net_kernel:connect_node(binary_to_atom(Peer))
-    end,
+    Peers = peers(),
+    lists:foreach(fun erlang:disconnect_node/1, nodes() -- Peers),
+    [spawn(net_kernel, connect_node, [Peer]) || Peer <- Peers -- nodes()],
     timer:sleep(?DIAL_MILLIS),
     dial().

@@ -42,7 +42,7 @@ obey(<<"tell">>, Told, Listening) ->
     Wanted = maps:get(<<"listen">>, Told),
     Now = listen(Wanted, Listening),
     Told == Former orelse changed(Former, Told),
-    {#{linked => understudy_link:is_linked(), deaf => Wanted -- Now,
+    {#{links => [atom_to_binary(Node) || Node <- nodes()], deaf => Wanted -- Now,
        queriesFail => understudy_sql:is_failing()}, Now};
 obey(<<"count">>, _, Listening) ->
     {understudy_homes:count(), Listening};
@@ -57,6 +57,8 @@ changed(Former, #{<<"database">> := Database, <<"addresses">> := Addresses} = To
     Database == maps:get(<<"database">>, Former, null) orelse understudy_sql:move(Database),
     Active = maps:get(<<"active">>, Told),
     Active == maps:get(<<"active">>, Former, false) orelse understudy_rooms:set_active(Active),
+    Rooms = maps:get(<<"rooms">>, Told),
+    Rooms == <<>> orelse Rooms == maps:get(<<"rooms">>, Former, <<>>) orelse understudy_rooms:moved(),
     %% A connection to an address that has left would be kept until its pings ran out.
     lists:foreach(fun(Left) -> understudy_homes:cut(address(Left)) end,
                   maps:get(<<"addresses">>, Former, []) -- Addresses),

@@ -1,8 +1,8 @@
-%% Places group chat rooms. ejabberd's mod_muc runs them on the active node only, and the other
-%% server forwards stanzas to it. When the rooms move, each session joins its rooms again.
+%% Places group chat rooms. ejabberd's mod_muc runs them on the first group's active node, and
+%% the other servers forward stanzas to it. When the rooms move, each session joins them again.
 -module(understudy_rooms).
 
--export([start/1, domain/0, is_active/0, set_active/1, announce/1, remove_occupant/1]).
+-export([start/1, domain/0, is_active/0, set_active/1, moved/0, announce/1, remove_occupant/1]).
 -export([on_route/1, on_create/4, on_presence/3, on_iq/2]).
 
 -include("xmpp.hrl").
@@ -29,6 +29,11 @@ domain() -> <<"conference.", (mod_understudy:host())/binary>>.
 %% Called when this node becomes the active one, or stops being it.
 -spec set_active(boolean()) -> term().
 set_active(IsActive) -> ?MODULE ! {active, IsActive}.
+
+%% Called when this server learns that the rooms are elsewhere. Their new server may have asked the
+%% sessions here to join before that.
+-spec moved() -> term().
+moved() -> ?MODULE ! rejoin.
 
 %% Makes the sessions of a newly linked server join again, if the rooms are here.
 -spec announce(node()) -> term().
@@ -70,7 +75,7 @@ on_route(drop) ->
     drop;
 on_route(Packet) ->
     case (xmpp:get_to(Packet))#jid.lserver == domain() of
-        true -> route(Packet, is_active(), nodes());
+        true -> route(Packet, is_active(), understudy_link:linked(rooms));
         false -> Packet
     end.
 

@@ -36,7 +36,16 @@ on_slot_request(Verdict, _Host, _User, _Directory, _Size, _Language) ->
     Verdict.
 
 -spec process([binary()], #request{}) -> {pos_integer(), list(), term()}.
-process([_, _, _] = Slot, #request{method = 'PUT', length = Size, raw_path = Target} = Request) ->
+process(Path, Request) ->
+    case mod_understudy:told(<<"uploads">>) of
+        null ->
+            discard_body(Request),
+            refusal(404, <<"Files are stored in the first presence group: point this name at it">>);
+        _ ->
+            serve(Path, Request)
+    end.
+
+serve([_, _, _] = Slot, #request{method = 'PUT', length = Size, raw_path = Target} = Request) ->
     %% ejabberd does not parse the query of a PUT.
     case is_signed(Slot, Size, lists:last(binary:split(Target, <<"?v=">>))) of
         true ->
@@ -46,7 +55,7 @@ process([_, _, _] = Slot, #request{method = 'PUT', length = Size, raw_path = Tar
             discard_body(Request),
             refusal(403, <<"The slot is not valid for this name and size">>)
     end;
-process([_, _, Name] = Slot, #request{method = Method}) when Method == 'GET'; Method == 'HEAD' ->
+serve([_, _, Name] = Slot, #request{method = Method}) when Method == 'GET'; Method == 'HEAD' ->
     case understudy_upload_store:find(key(Slot)) of
         {ok, Path} ->
             Type = maps:get(str:to_lower(filename:extension(Name)), ?TYPES,
@@ -55,9 +64,9 @@ process([_, _, Name] = Slot, #request{method = Method}) when Method == 'GET'; Me
         error ->
             refusal(404, <<"No such file">>)
     end;
-process(_Path, #request{method = 'OPTIONS'}) ->
+serve(_Path, #request{method = 'OPTIONS'}) ->
     {200, ?HEADERS, <<>>};
-process(_Path, Request) ->
+serve(_Path, Request) ->
     discard_body(Request),
     refusal(404, <<"No such file">>).
 

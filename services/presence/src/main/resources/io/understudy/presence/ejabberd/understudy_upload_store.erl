@@ -1,6 +1,7 @@
 %% Stores uploaded files. The replicated directory is written only on the active node, and follows
 %% with a delay. So a new file is first kept in a spool directory on both servers. The active one
 %% publishes it, and each server drops its spooled copy once its replicated directory has the file.
+%% Servers of further groups store nothing.
 -module(understudy_upload_store).
 
 -export([start/0, add/3, find/1]).
@@ -40,7 +41,7 @@ receive_file(Key, Receive) ->
     Partial = spooled(Key ++ "." ++ integer_to_list(erlang:unique_integer([positive]))),
     try
         ok = Receive(Partial),
-        [ok = copy_to(Node, Partial, Key) || Node <- nodes()],
+        [ok = copy_to(Node, Partial, Key) || Node <- understudy_link:linked(partner)],
         ok = install(Partial, spooled(Key)),
         ?MODULE ! added,
         ok
@@ -124,7 +125,8 @@ settle(Name, Age) ->
 
 distribute(Key) ->
     [ok = copy_to(Node, spooled(Key), Key)
-     || Node <- nodes(), erpc:call(Node, ?MODULE, find, [Key], ?CALL_MILLIS) == error],
+     || Node <- understudy_link:linked(partner),
+        erpc:call(Node, ?MODULE, find, [Key], ?CALL_MILLIS) == error],
     is_active() andalso filelib:is_dir(published("")) andalso publish(Key).
 
 %% A link appears whole. It fails if the directories are on different file systems.
