@@ -89,7 +89,16 @@ final class ChangeWorkflow {
 
     void enable(EnableRequest request, DataKeys keys)
             throws InvalidConfigurationException, RefusedException {
-        Choice choice = new PlacementRules(type, layout, snapshot).choose(request);
+        PlacementRules rules = new PlacementRules(type, layout, snapshot);
+        Optional<NamedGroup> named = NamedGroup.of(type, request, layout, knownNodes());
+        if (named.isPresent() && deployment.isPresent() && !isFirstGroup(named.get().name())) {
+            addGroup(new FurtherGroupRules(rules, named.get()), request);
+            return;
+        }
+        Choice choice = rules.choose(request);
+        if (named.isPresent()) {
+            named.get().requireOwn(choice.placement().homes(), layout);
+        }
         if (deployment.isPresent() && !deployment.get().managed()) {
             if (!request.settings().isEmpty() || !choice.newAddresses().isEmpty()) {
                 throw notManaged();
@@ -113,14 +122,18 @@ final class ChangeWorkflow {
                     Phrase.of("services.domain.next"));
         }
         Optional<GroupConfiguration> group = group(choice.placement());
-        List<NodeName> nodes = group.isPresent() ? group.get().nodes() : firstPair();
+        List<NodeName> nodes =
+                named.isPresent()
+                        ? named.get().nodes()
+                        : group.isPresent() ? group.get().nodes() : firstPair();
         boolean complete = deployment.isPresent() && choice.newAddresses().isEmpty();
         if (complete && wanted.equals(before) && before.settings().containsKey(type.keySetting())) {
             return;
         }
         List<HostFacts> hosts = hosts(nodes);
         GroupEditor editor =
-                group.map(GroupEditor::new)
+                named.map(NamedGroup::editor)
+                        .or(() -> group.map(GroupEditor::new))
                         .orElseGet(() -> new GroupEditor(node.node().clusterName(), nodes));
         editor.add(type, choice, wanted.external(), databasePort(hosts));
         changes.addAll(editor.changes());
@@ -137,12 +150,45 @@ final class ChangeWorkflow {
         } else {
             warn(Phrase.of("services.not-managed", type.id()));
         }
-        carryOut(
-                wanted,
-                nodes,
-                Optional.of(editor)
-                        .filter(edited -> !edited.changes().isEmpty())
-                        .map(GroupEditor::text));
+        carryOut(wanted, withPresentNodes(nodes), changedText(editor));
+    }
+
+    private boolean isFirstGroup(String name) {
+        return deployment.filter(found -> found.group().name().equals(name)).isPresent();
+    }
+
+    private List<NodeName> withPresentNodes(List<NodeName> nodes) {
+        return Stream.concat(nodes.stream(), layout.nodesOf(type).stream()).distinct().toList();
+    }
+
+    private static Optional<String> changedText(GroupEditor editor) {
+        return editor.changes().isEmpty() ? Optional.empty() : Optional.of(editor.text());
+    }
+
+    /** Adds a group to the chat domain. */
+    private void addGroup(FurtherGroupRules rules, EnableRequest request)
+            throws InvalidConfigurationException, RefusedException {
+        if (!layout.findAll(type).stream().allMatch(Deployment::managed)) {
+            throw notManaged();
+        }
+        GroupEditor editor = rules.group().editor();
+        editor.joinPresence(rules.choose(request));
+        StoredService wanted = withSettings(request.settings());
+        if (editor.changes().isEmpty() && wanted.equals(before)) {
+            return;
+        }
+        List<NodeName> nodes = withPresentNodes(rules.group().nodes());
+        for (NodeName target : nodes) {
+            // The server of an earlier release would delete the homes of other groups.
+            if (!Boolean.TRUE.equals(peers.facts(target).presenceGroups())) {
+                throw new RefusedException(
+                        ErrorCode.PEER_NOT_READY,
+                        Phrase.of("presence.group.node-old", target),
+                        Phrase.of("services.node-old.next", target));
+            }
+        }
+        changes.addAll(editor.changes());
+        carryOut(withCertificate(wanted), nodes, changedText(editor));
     }
 
     /** A service uses the first database of its instance. */
@@ -188,28 +234,55 @@ final class ChangeWorkflow {
                     Phrase.of("services.disabled", type.id()),
                     Phrase.of("services.disabled.next", type.id()));
         }
-        List<NodeName> nodes = ServiceViews.nodesOf(deployment.get().instance());
+        List<NodeName> nodes = layout.nodesOf(type);
         hosts(nodes);
         carryOut(withCertificate(wanted), nodes, Optional.empty());
     }
 
-    void disable() throws InvalidConfigurationException, RefusedException {
-        if (deployment.isEmpty()) {
+    void disable(Optional<String> group) throws InvalidConfigurationException, RefusedException {
+        List<GroupEditor> editors = new ArrayList<>();
+        StoredService wanted = before;
+        for (Deployment found : toDisable(group)) {
+            GroupEditor editor = new GroupEditor(found.group());
+            Map<String, Object> entry =
+                    editor.remove(type, found.instance().name().value(), found.service().name());
+            editors.add(editor);
+            changes.addAll(editor.changes());
+            if (isFirstGroup(found.group().name())) {
+                warn(Phrase.of("services.data-kept", found.instance().name(), type.id()));
+                wanted =
+                        before.at(layout.placementOf(type, found, before))
+                                .withExternal(found.managed() ? null : entry);
+            } else {
+                warn(Phrase.of("presence.group.leaves", found.group().name()));
+            }
+        }
+        if (editors.isEmpty()) {
             return;
         }
-        Deployment found = deployment.get();
-        GroupEditor editor = new GroupEditor(found.group());
-        Map<String, Object> entry =
-                editor.remove(type, found.instance().name().value(), found.service().name());
-        changes.addAll(editor.changes());
-        apply(editor.text(), true);
-        warn(Phrase.of("services.data-kept", found.instance().name(), type.id()));
+        apply(GroupEditor.text(editors), true);
         if (!options.dryRun()) {
-            save(
-                    before.at(layout.placementOf(type, found, before))
-                            .withExternal(found.managed() ? null : entry));
-            apply(editor.text(), false);
+            save(wanted);
+            apply(GroupEditor.text(editors), false);
         }
+    }
+
+    private List<Deployment> toDisable(Optional<String> group) throws RefusedException {
+        List<Deployment> all = layout.findAll(type);
+        if (group.isEmpty()) {
+            return all;
+        }
+        if (layout.groups().stream().noneMatch(one -> one.name().equals(group.get()))) {
+            throw new RefusedException(
+                    ErrorCode.NOT_FOUND, Phrase.of("there-no-group", group.get()));
+        }
+        if (isFirstGroup(group.get()) && all.size() > 1) {
+            throw new RefusedException(
+                    ErrorCode.WRONG_STATE,
+                    Phrase.of("presence.group.first", group.get()),
+                    Phrase.of("presence.group.first.next"));
+        }
+        return all.stream().filter(one -> one.group().name().equals(group.get())).toList();
     }
 
     private void carryOut(StoredService wanted, List<NodeName> nodes, Optional<String> group)

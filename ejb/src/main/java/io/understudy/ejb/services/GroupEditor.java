@@ -60,6 +60,30 @@ final class GroupEditor {
      * @param databasePort for a new database
      */
     void add(ServiceType type, Choice choice, Map<String, Object> external, int databasePort) {
+        ObjectNode instance = addInstances(choice);
+        ObjectNode entry = external == null ? entry(type) : Json.STRICT.valueToTree(external);
+        if (!contains(instance, entry)) {
+            addDatabase(instance, type.defaultName(), databasePort, external == null);
+            addService(instance, entry);
+        }
+        if (type == ServiceType.PRESENCE) {
+            choice.placement().homes().forEach(this::addUsers);
+            addUploads(instance);
+        }
+    }
+
+    /** Adds what a further presence group lacks. Database and uploads are the first group's. */
+    void joinPresence(Choice choice) {
+        ObjectNode instance = addInstances(choice);
+        ObjectNode entry = entry(ServiceType.PRESENCE);
+        if (!contains(instance, entry)) {
+            addService(instance, entry);
+        }
+        choice.placement().homes().forEach(this::addUsers);
+    }
+
+    /** Adds the missing instances and addresses; returns the instance of the service. */
+    private ObjectNode addInstances(Choice choice) {
         Placement placement = choice.placement();
         List<String> homes = placement.homes();
         for (String home : homes) {
@@ -72,16 +96,7 @@ final class GroupEditor {
                 changes.add(Phrase.of("services.change.address", address, home));
             }
         }
-        ObjectNode instance = instanceOrNew(placement.instance(), homeOf(homes.get(0)));
-        ObjectNode entry = external == null ? entry(type) : Json.STRICT.valueToTree(external);
-        if (!contains(instance, entry)) {
-            addDatabase(instance, type.defaultName(), databasePort, external == null);
-            addService(instance, entry);
-        }
-        if (type == ServiceType.PRESENCE) {
-            homes.forEach(this::addUsers);
-            addUploads(instance);
-        }
+        return instanceOrNew(placement.instance(), homeOf(homes.get(0)));
     }
 
     private static boolean contains(ObjectNode instance, ObjectNode entry) {
@@ -245,6 +260,11 @@ final class GroupEditor {
     /** Returns the group file. */
     String text() {
         return YamlDocument.write(group);
+    }
+
+    /** Returns one file with the groups of several editors. */
+    static String text(List<GroupEditor> editors) {
+        return YamlDocument.write(editors.stream().map(editor -> editor.group).toList());
     }
 
     private String firstNode() {

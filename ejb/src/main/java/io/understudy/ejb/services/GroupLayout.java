@@ -9,8 +9,11 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.service.RunsOn;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
+import io.understudy.core.node.NodeName;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.BundledCommand;
+import io.understudy.node.service.PresenceDomain;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,18 +37,55 @@ record GroupLayout(NodeConfiguration node, List<GroupConfiguration> groups) {
         }
     }
 
-    /** Finds a service by its start command, or by its name where a script starts it. */
+    /**
+     * Finds a service by its start command, or by its name where a script starts it. Of presence in
+     * several groups, this is the one with the database.
+     */
     Optional<Deployment> find(ServiceType type) {
-        for (GroupConfiguration group : groups) {
-            for (InstanceConfiguration instance : group.instances()) {
-                for (ServiceConfiguration service : instance.services()) {
-                    if (builtIn(service).equals(Optional.of(type))) {
-                        return Optional.of(new Deployment(group, instance, service));
-                    }
-                }
-            }
-        }
-        return Optional.empty();
+        return groups.stream()
+                .flatMap(group -> in(group, type))
+                .min(
+                        Comparator.comparing(
+                                found ->
+                                        type == ServiceType.PRESENCE
+                                                && found.instance().databases().isEmpty()));
+    }
+
+    /** Returns what {@link #find} does, followed by the further groups of presence. */
+    List<Deployment> findAll(ServiceType type) {
+        Optional<Deployment> first = find(type);
+        Stream<Deployment> further =
+                first.filter(any -> type == ServiceType.PRESENCE).stream()
+                        .flatMap(one -> PresenceDomain.of(groups, one.group()).groups().stream())
+                        .skip(1)
+                        .flatMap(group -> in(group, type).limit(1));
+        return Stream.concat(first.stream(), further).toList();
+    }
+
+    /** Finds a service that runs on this node. */
+    Optional<Deployment> findOwn(ServiceType type) {
+        return findAll(type).stream()
+                .filter(found -> found.instance().concerns(node.name()))
+                .findFirst();
+    }
+
+    /** Returns the nodes that run a service, in each group the home node first. */
+    List<NodeName> nodesOf(ServiceType type) {
+        return findAll(type).stream()
+                .flatMap(found -> ServiceViews.nodesOf(found.instance()).stream())
+                .distinct()
+                .toList();
+    }
+
+    static Stream<Deployment> in(GroupConfiguration group, ServiceType type) {
+        return group.instances().stream()
+                .flatMap(
+                        instance ->
+                                instance.services().stream()
+                                        .filter(
+                                                service ->
+                                                        builtIn(service).equals(Optional.of(type)))
+                                        .map(service -> new Deployment(group, instance, service)));
     }
 
     private static Optional<ServiceType> builtIn(ServiceConfiguration service) {

@@ -31,8 +31,9 @@ final class HostCheck {
      * What a host offers.
      *
      * @param databasePorts unused ports for a new database, ascending
+     * @param presenceGroups whether its release supports presence in several groups; else null
      */
-    record HostFacts(List<Integer> databasePorts, boolean freeRadius) {}
+    record HostFacts(List<Integer> databasePorts, boolean freeRadius, Boolean presenceGroups) {}
 
     HostCheck(NodeConfiguration node, Path data) {
         this.node = node;
@@ -46,7 +47,7 @@ final class HostCheck {
                         .filter(port -> new Listener("", false, List.of("0.0.0.0"), port).isFree())
                         .boxed()
                         .toList();
-        return new HostFacts(free, TunnelSettings.program().isPresent());
+        return new HostFacts(free, TunnelSettings.program().isPresent(), true);
     }
 
     /**

@@ -168,7 +168,7 @@ record PlacementRules(ServiceType type, GroupLayout layout, Snapshot stored) {
         return placement.instance().equals(instance) || placement.homes().contains(instance);
     }
 
-    private InvalidConfigurationException alreadyPlaced(String field, Placement placement) {
+    InvalidConfigurationException alreadyPlaced(String field, Placement placement) {
         return invalid(
                 field,
                 Phrase.of("services.already-placed", type.id(), placement.instance()),
@@ -176,7 +176,7 @@ record PlacementRules(ServiceType type, GroupLayout layout, Snapshot stored) {
     }
 
     /** Returns the addresses that none of the homes has. */
-    private List<String> missing(List<ConfiguredAddress> addresses, List<String> homes) {
+    List<String> missing(List<ConfiguredAddress> addresses, List<String> homes) {
         return addresses.stream()
                 .filter(
                         address ->
@@ -188,7 +188,7 @@ record PlacementRules(ServiceType type, GroupLayout layout, Snapshot stored) {
     }
 
     /** For presence, the second address of a family belongs to a second home. */
-    private List<List<ConfiguredAddress>> addressesByHome(List<String> texts)
+    List<List<ConfiguredAddress>> addressesByHome(List<String> texts)
             throws InvalidConfigurationException {
         List<List<ConfiguredAddress>> homes = new ArrayList<>();
         int[] seenByFamily = new int[2];

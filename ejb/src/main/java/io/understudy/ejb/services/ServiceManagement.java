@@ -31,13 +31,22 @@ public interface ServiceManagement {
      * @param instance an existing instance, or the name of a new one
      * @param addresses virtual addresses with their prefix length
      * @param settings as for {@link #configure}
+     * @param group for presence: an existing group, or the name of a new one. If the service runs
+     *     in another group, this one is added to its domain
+     * @param nodes of a new group, the home node first
      */
-    record EnableRequest(String instance, List<String> addresses, Map<String, String> settings) {
+    record EnableRequest(
+            String instance,
+            List<String> addresses,
+            Map<String, String> settings,
+            String group,
+            List<String> nodes) {
 
         /** Replaces missing collections with empty ones. */
         public EnableRequest {
             addresses = addresses == null ? List.of() : addresses;
             settings = settings == null ? Map.of() : settings;
+            nodes = nodes == null ? List.of() : nodes;
         }
     }
 
@@ -72,8 +81,12 @@ public interface ServiceManagement {
     ServiceChange enable(ServiceType type, EnableRequest request, ChangeOptions options)
             throws InvalidConfigurationException, RefusedException;
 
-    /** Removes a service from the group. Its instance, database, settings and keys remain. */
-    ServiceChange disable(ServiceType type, ChangeOptions options)
+    /**
+     * Removes a service. Its instance, database, settings and keys remain.
+     *
+     * @param group the only group to remove it from; empty for all
+     */
+    ServiceChange disable(ServiceType type, Optional<String> group, ChangeOptions options)
             throws InvalidConfigurationException, RefusedException;
 
     /** Returns the settings, without secrets. */

@@ -144,7 +144,7 @@ final class ServicePeers {
 
     private BuiltInCheck.Result testHere(Subject subject) {
         return planned(subject)
-                .find(subject.type())
+                .findOwn(subject.type())
                 .map(
                         found ->
                                 BuiltInCheck.run(

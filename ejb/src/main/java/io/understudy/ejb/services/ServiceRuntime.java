@@ -4,7 +4,6 @@ import io.understudy.cluster.peer.ClusterCipher;
 import io.understudy.core.node.NodeName;
 import io.understudy.ejb.clusters.OtherClusters;
 import io.understudy.ejb.management.ServiceRegistry;
-import io.understudy.ejb.services.GroupLayout.Deployment;
 import io.understudy.ejb.services.ServiceRepository.Snapshot;
 import io.understudy.host.thread.CommonBeat;
 import io.understudy.node.access.NodeAccess;
@@ -126,9 +125,9 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
     }
 
     @Override
-    public ServiceChange disable(ServiceType type, ChangeOptions options)
+    public ServiceChange disable(ServiceType type, Optional<String> group, ChangeOptions options)
             throws InvalidConfigurationException, RefusedException {
-        return change(type, options, false, ChangeWorkflow::disable);
+        return change(type, options, false, workflow -> workflow.disable(group));
     }
 
     @Override
@@ -184,16 +183,14 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
 
     @Override
     public List<ServiceTest> test(ServiceType type, Locale locale) throws RefusedException {
-        Optional<Deployment> deployment = new GroupLayout(node.node(), node.groups()).find(type);
-        if (deployment.isEmpty()) {
+        List<NodeName> nodes = new GroupLayout(node.node(), node.groups()).nodesOf(type);
+        if (nodes.isEmpty()) {
             throw new RefusedException(
                     ErrorCode.WRONG_STATE,
                     Phrase.of("services.disabled", type.id()),
                     Phrase.of("services.disabled.next", type.id()));
         }
-        return ServiceViews.nodesOf(deployment.get().instance()).stream()
-                .map(target -> test(type, target, locale))
-                .toList();
+        return nodes.stream().map(target -> test(type, target, locale)).toList();
     }
 
     private ServiceTest test(ServiceType type, NodeName target, Locale locale) {

@@ -58,8 +58,7 @@ final class ServiceSupervisor {
     synchronized void reconcile() throws RefusedException {
         GroupLayout layout = new GroupLayout(node.node(), node.groups());
         for (ServiceType type : ServiceType.values()) {
-            Optional<Deployment> deployment =
-                    ownDeployment(layout, type).filter(Deployment::managed);
+            Optional<Deployment> deployment = layout.findOwn(type).filter(Deployment::managed);
             StoredService service = repository.read().of(type);
             if (deployment.isPresent() && service.settings().containsKey(type.keySetting())) {
                 try {
@@ -126,7 +125,7 @@ final class ServiceSupervisor {
     synchronized void prepare(ServiceType type, StoredService service, GroupLayout layout)
             throws IOException {
         if (new GroupLayout(node.node(), node.groups())
-                .find(type)
+                .findOwn(type)
                 .filter(Deployment::managed)
                 .isEmpty()) {
             new ServiceFiles(type, service, layout, node.data()).writeTo(directory(type));
@@ -139,7 +138,7 @@ final class ServiceSupervisor {
         GroupLayout layout = new GroupLayout(node.node(), node.groups());
         Map<String, ProcessStatus> services = new HashMap<>();
         for (ServiceType type : ServiceType.values()) {
-            Optional<Deployment> deployment = ownDeployment(layout, type);
+            Optional<Deployment> deployment = layout.findOwn(type);
             if (deployment.isPresent()) {
                 services.put(type.id(), status(type, deployment.get()));
             } else if (isPresent(type)) {
@@ -208,10 +207,6 @@ final class ServiceSupervisor {
             }
         }
         return false;
-    }
-
-    private Optional<Deployment> ownDeployment(GroupLayout layout, ServiceType type) {
-        return layout.find(type).filter(found -> found.instance().concerns(node.node().name()));
     }
 
     private Path directory(ServiceType type) {

@@ -10,7 +10,7 @@ import java.util.List;
  * @param addresses the virtual addresses at which clients reach it
  * @param addressRequired whether it can only be enabled with a new virtual address
  * @param instances those to which it could be added
- * @param nodes while it is disabled: those on which it has not stopped yet
+ * @param nodes those that run it, and those on which it has not stopped yet
  * @param redundant whether the standby could take its instance over now
  * @param authority whether a CA was created for it
  * @param certificateExpires of its server certificate, in ISO 8601; null without one

@@ -53,10 +53,15 @@ final class ServiceViews {
         PlacementRules rules = new PlacementRules(type, layout, stored);
         Optional<Placement> placement = rules.current();
         boolean managed = isManaged(type);
+        List<Deployment> all = layout.findAll(type);
+        List<Placement> placements =
+                all.stream().map(found -> layout.placementOf(type, found, service)).toList();
         List<ClusterView.Instance> instances =
-                deployment.flatMap(found -> placement).map(this::instances).orElse(List.of());
+                placements.stream().flatMap(one -> instances(one).stream()).toList();
         List<ServiceNode> nodes =
-                deployment.map(found -> nodes(type, found)).orElseGet(() -> stopping(type)).stream()
+                Stream.concat(
+                                all.stream().flatMap(found -> nodes(type, found).stream()),
+                                stopping(type).stream())
                         .map(one -> isStarting(instances) ? stillStarting(one) : one)
                         .toList();
         return new ServiceView(
@@ -65,18 +70,26 @@ final class ServiceViews {
                 deployment.isPresent(),
                 managed,
                 placement.map(Placement::instance).orElse(null),
-                placement.map(layout::addresses).orElse(List.of()),
+                (all.isEmpty() ? placement.stream() : placements.stream())
+                        .flatMap(one -> layout.addresses(one).stream())
+                        .toList(),
                 rules.lacksAddress(placement),
                 layout.ownInstances().filter(rules::canBeHome).map(i -> i.name().value()).toList(),
                 nodes,
-                !instances.isEmpty()
-                        && instances.stream().allMatch(ClusterView.Instance::promotable),
+                isRedundant(instances),
                 managed && service.identity() != null,
                 ServiceCertificates.expiry(type, service)
                         .filter(end -> managed)
                         .map(Instant::toString)
                         .orElse(null),
                 deployment.map(found -> found.service().name()).orElse(null));
+    }
+
+    /** A presence group of one node does not count against the pairs beside it. */
+    private static boolean isRedundant(List<ClusterView.Instance> instances) {
+        List<ClusterView.Instance> paired =
+                instances.stream().filter(i -> !i.home().equals(i.backup())).toList();
+        return !paired.isEmpty() && paired.stream().allMatch(ClusterView.Instance::promotable);
     }
 
     private static boolean isStarting(List<ClusterView.Instance> instances) {
@@ -116,7 +129,9 @@ final class ServiceViews {
         }
         boolean served =
                 !instances.isEmpty() && instances.stream().allMatch(i -> i.active() != null);
-        return served && !states.contains(ServiceState.STARTING)
+        return served
+                        && !states.contains(ServiceState.STARTING)
+                        && !states.contains(ServiceState.STOPPING)
                 ? ServiceState.RUNNING
                 : ServiceState.STARTING;
     }
@@ -161,9 +176,22 @@ final class ServiceViews {
         return new ServiceNode(name.value(), state, detail.in(locale));
     }
 
+    /** Returns the nodes that still run a service which was removed from their group. */
     private List<ServiceNode> stopping(ServiceType type) {
-        return layout.instance(stored.of(type).instance()).stream()
+        String former = stored.of(type).instance();
+        List<NodeName> configured =
+                layout.groups().stream()
+                        .flatMap(group -> GroupLayout.in(group, type))
+                        .flatMap(found -> nodesOf(found.instance()).stream())
+                        .toList();
+        return layout.instances()
+                .filter(
+                        instance ->
+                                instance.name().value().equals(former)
+                                        || (type == ServiceType.PRESENCE && !former.isEmpty()))
                 .flatMap(instance -> nodesOf(instance).stream())
+                .distinct()
+                .filter(name -> !configured.contains(name))
                 .filter(
                         name ->
                                 status(name)

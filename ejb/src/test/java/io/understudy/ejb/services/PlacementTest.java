@@ -177,7 +177,7 @@ class PlacementTest {
             throws InvalidConfigurationException {
         Choice choice =
                 new PlacementRules(type, layout, new Snapshot(Optional.empty(), stored))
-                        .choose(new EnableRequest(instance, List.of(addresses), null));
+                        .choose(new EnableRequest(instance, List.of(addresses), null, null, null));
         GroupEditor editor =
                 layout.groups().isEmpty()
                         ? new GroupEditor(

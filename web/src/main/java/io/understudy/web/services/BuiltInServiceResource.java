@@ -84,14 +84,16 @@ public class BuiltInServiceResource {
             summary = "Enable a built-in service",
             description =
                     "Checks both nodes, then adds the service with its database, keys and backup."
-                            + " Returns before it runs: poll its state. Idempotent.")
+                            + " Returns before it runs: poll its state. Idempotent. For presence, `group`"
+                            + " adds a further group to the domain, and `nodes` creates that group.")
     public ServiceChange enable(
             @PathParam("service") String service,
             @Parameter(description = DRY_RUN) @QueryParam("dryRun") String dryRun,
             EnableRequest body)
             throws RefusedException, InvalidConfigurationException {
         ServiceType type = type(service);
-        EnableRequest wanted = body == null ? new EnableRequest(null, null, null) : body;
+        EnableRequest wanted =
+                body == null ? new EnableRequest(null, null, null, null, null) : body;
         requirePermissionFor(type, wanted.settings());
         return audited(source.services().enable(type, wanted, options(dryRun)));
     }
@@ -102,9 +104,13 @@ public class BuiltInServiceResource {
     @Operation(summary = "Disable a built-in service, and keep its data, settings and keys")
     public ServiceChange disable(
             @PathParam("service") String service,
-            @Parameter(description = DRY_RUN) @QueryParam("dryRun") String dryRun)
+            @Parameter(description = DRY_RUN) @QueryParam("dryRun") String dryRun,
+            @Parameter(description = "Remove it from this group only") @QueryParam("group")
+                    String group)
             throws RefusedException, InvalidConfigurationException {
-        return audited(source.services().disable(type(service), options(dryRun)));
+        return audited(
+                source.services()
+                        .disable(type(service), Optional.ofNullable(group), options(dryRun)));
     }
 
     @POST

@@ -64,7 +64,7 @@ public final class FakeServices implements ServiceManagement {
 
     /** Enables a service without a request. */
     public synchronized void start(ServiceType type) {
-        enabled.put(type, new EnableRequest(null, List.of("10.77.0.100/24"), null));
+        enabled.put(type, new EnableRequest(null, List.of("10.77.0.100/24"), null, null, null));
     }
 
     /** Changes a setting as another user would. */
@@ -133,7 +133,8 @@ public final class FakeServices implements ServiceManagement {
     }
 
     @Override
-    public synchronized ServiceChange disable(ServiceType type, ChangeOptions options) {
+    public synchronized ServiceChange disable(
+            ServiceType type, Optional<String> group, ChangeOptions options) {
         if (!options.dryRun()) {
             enabled.remove(type);
         }

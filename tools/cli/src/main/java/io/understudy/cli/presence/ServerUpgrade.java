@@ -8,6 +8,7 @@ import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RestPath;
 import io.understudy.cli.text.Durations;
 import io.understudy.core.view.OperationView;
+import io.understudy.presence.view.PresenceGroup;
 import io.understudy.presence.view.PresenceServer;
 import io.understudy.presence.view.PresenceState;
 import io.understudy.presence.view.SessionCount;
@@ -57,10 +58,20 @@ final class ServerUpgrade {
         this.talks = talks;
     }
 
-    /** Upgrades each server, one that is drained already first; returns how things stand then. */
+    /**
+     * Upgrades each server of the asked node's group, one that is drained already first; returns
+     * how things stand then.
+     */
     JsonNode upgradeAll() {
+        List<PresenceGroup> others = otherGroups();
         List<PresenceServer> servers =
                 state().servers().stream()
+                        .filter(
+                                one ->
+                                        others.stream()
+                                                .noneMatch(
+                                                        group ->
+                                                                group.nodes().contains(one.node())))
                         .sorted(Comparator.comparing(one -> !one.drained()))
                         .toList();
         for (PresenceServer server : servers) {
@@ -68,11 +79,31 @@ final class ServerUpgrade {
             upgrade(server.node());
             takeBack(server.node());
         }
+        others.forEach(group -> say("users.upgrade-next", group.name(), group.nodes().get(0)));
         return client.get(UserCommands.PRESENCE);
+    }
+
+    /** Returns the groups whose instances the asked node cannot move. */
+    private List<PresenceGroup> otherGroups() {
+        List<PresenceGroup> groups = state().groups();
+        if (groups.size() < 2) {
+            return List.of();
+        }
+        String asked = client.get("/api/v1/cluster").path("node").asText();
+        return groups.stream().filter(group -> !group.nodes().contains(asked)).toList();
+    }
+
+    private void requireOwnGroup(String node) {
+        for (PresenceGroup group : otherGroups()) {
+            if (group.nodes().contains(node)) {
+                throw console.failure(ExitCode.FAILED, "users.other-group", node, group.name());
+            }
+        }
     }
 
     /** Moves a node's homes to the other one, and waits for its clients to leave. */
     JsonNode drain(String node) {
+        requireOwnGroup(node);
         say("users.draining", node);
         client.change("PUT", UserCommands.server(node) + "/drain", Map.of());
         server(node).report().serves().forEach(this::move);
@@ -107,6 +138,7 @@ final class ServerUpgrade {
 
     /** Ends the draining, and brings the node's own homes back. */
     JsonNode takeBack(String node) {
+        requireOwnGroup(node);
         client.delete(UserCommands.server(node) + "/drain");
         boolean alone = state().servers().size() == 1;
         List<String> here =

@@ -22,6 +22,12 @@ final class EnableCommand extends ChangeCommand {
     @Option(names = "--address", paramLabel = "CIDR", descriptionKey = "services.address")
     private List<String> addresses = new ArrayList<>();
 
+    @Option(names = "--group", paramLabel = "NAME", descriptionKey = "services.group")
+    private String group;
+
+    @Option(names = "--nodes", split = ",", paramLabel = "NODE", descriptionKey = "services.nodes")
+    private List<String> nodes = new ArrayList<>();
+
     @Mixin private SettingOptions settings;
 
     EnableCommand(Console console) {
@@ -45,6 +51,10 @@ final class EnableCommand extends ChangeCommand {
         body.put("instance", instance);
         body.put("addresses", wanted);
         body.put("settings", changes);
+        if (group != null || !nodes.isEmpty()) {
+            body.put("group", group);
+            body.put("nodes", nodes);
+        }
         return change(client, true, query -> client.post(path + "/enable" + query, body));
     }
 
