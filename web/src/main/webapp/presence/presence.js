@@ -68,6 +68,28 @@ function servers() {
       may("presence.move") && ["presence.do", (one) => one.drained ? button("presence.undrain", "undrain", one.node) : button("presence.drain", "drain", one.node)])));
 }
 
+function highAvailability(group) {
+  if (!group.highAvailability) {
+    return mark("warn", t("presence.ha-off"));
+  }
+  return group.nodes.length > 1 ? mark("good", t("presence.ha-on")) : mark("warn", t("presence.ha-alone"));
+}
+
+function groups() {
+  return model.state.groups.length > 0 && card("presence.groups",
+    table(model.state.groups, "presence.no-servers",
+      ["presence.group", (one) => one.name], ["presence.nodes", (one) => one.nodes.join(", ")], ["presence.ha", highAvailability],
+      may("configuration.change") && ["presence.do", (one) => one.highAvailability
+        ? button("presence.ha-turn-off", "ha-off", one.name) : button("presence.turn-on", "ha-on", one.name)]));
+}
+
+// The servers learn of the change a moment after the response, which therefore counts until the next poll.
+async function setHighAvailability(method, name) {
+  const { highAvailability: on } = await send(method, `groups/${encodeURIComponent(name)}/high-availability`);
+  model.state.groups.find((one) => one.name === name).highAvailability = on;
+  act.draw();
+}
+
 function dual() {
   const { dualRegistration: on, assignment } = model.state;
   return card("presence.dual", h("p", {}, t(on ? "presence.dual-on" : "presence.dual-off")),
@@ -86,11 +108,14 @@ function confirmed(title, why, values, method, path) {
 const drain = (node) => `presence/servers/${encodeURIComponent(node)}/drain`;
 
 const act = openListing({
-  title: "presence.title", needs: "presence.read", model, read, contents: () => model.state ? [homes(), servers(), dual()] : [],
+  title: "presence.title", needs: "presence.read", model, read, contents: () => model.state ? [homes(), servers(), groups(), dual()] : [],
   clicks: {
     "send-home": () => confirmed("presence.send-home", "presence.send-home-why", {}, "POST", "presence/homecoming"),
     drain: (node) => confirmed("presence.drain", "presence.drain-why", { node }, "PUT", drain(node)),
     undrain: (node) => change("DELETE", drain(node)),
+    "ha-on": (group) => act(() => setHighAvailability("PUT", group)),
+    "ha-off": (group) => form(t("presence.ha"), [h("p", {}, t("presence.ha-turn-off-why", { group }))], t("presence.turn-off"),
+      () => setHighAvailability("DELETE", group)),
     dual: (on) => change(on === "true" ? "PUT" : "DELETE", "presence/dual-registration"),
   },
 });

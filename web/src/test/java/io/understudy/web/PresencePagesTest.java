@@ -6,10 +6,12 @@ import static io.understudy.ejb.presence.PresenceBench.BETA;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.ejb.presence.PresenceBench;
+import io.understudy.node.face.ConfigurationView;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
 import io.understudy.web.browser.Browser;
+import io.understudy.web.node.RememberingNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,29 @@ class PresencePagesTest {
 
     private static void shows(Browser browser, String text) {
         browser.until("document.body?.innerText.includes('%s')".formatted(text));
+    }
+
+    /** The test passes the group's change on to the servers, as the node would. */
+    private static void turnHighAvailabilityOffAndOn(OpenConsole console, PresenceBench bench)
+            throws Exception {
+        Browser browser = console.browser();
+        RememberingNode node = console.server().node;
+        node.inForce =
+                new ConfigurationView(
+                        "2.1", "group: campus\nnodes: [alpha, beta]\ninstances: [{name: chat}]");
+        browser.click("[data-what=ha-off][data-id=campus]");
+        shows(browser, "No instance of group campus fails over automatically");
+        browser.click("#ask button.main");
+        PresenceBench.until(
+                "it is off", () -> node.inForce.document().matches("(?s).*failover: \"?manual.*"));
+        bench.override("UNDERSTUDY_PRESENCE_1_FAILOVER=manual\n", ALPHA, BETA);
+        shows(browser, "no automatic failover, no dual registration");
+        browser.look("presence-ha-off");
+        browser.click("[data-what=ha-on][data-id=campus]");
+        PresenceBench.until(
+                "it is on",
+                () -> node.inForce.document().matches("(?s).*failover: \"?automatic.*"));
+        bench.override("", ALPHA, BETA);
     }
 
     @Test
@@ -61,6 +86,7 @@ class PresencePagesTest {
             }
             browser.click("[data-what=dual]");
             shows(browser, "all clients sign in again after a failover");
+            turnHighAvailabilityOffAndOn(console, bench);
             browser.click("[data-what=drain][data-id=beta]");
             browser.click("#ask button.main");
             shows(browser, "Resume");

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.OperatorCommand;
 import io.understudy.node.face.RefusedException;
@@ -400,6 +401,28 @@ class RestTest {
         problem(400, ErrorCode.MALFORMED_REQUEST, nobody);
         HttpResponse<String> odd = server.post("/groups/campus/unpair", "{\"keep\":\"b_\"}");
         problem(400, ErrorCode.MALFORMED_REQUEST, odd);
+    }
+
+    @Test
+    void turnsHighAvailabilityOffAndOn() throws Exception {
+        ConfigurationView before = server.node.inForce;
+        server.node.inForce =
+                new ConfigurationView(
+                        "2.1", "group: campus\nnodes: [alpha, beta]\ninstances: [{name: chat}]");
+        String path = "/groups/campus/high-availability";
+        try {
+            assertEquals(
+                    "{\"group\":\"campus\",\"highAvailability\":false,\"changed\":true}",
+                    server.delete(path).body());
+            assertTrue(server.node.inForce.document().matches("(?s).*failover: \"?manual.*"));
+            String audit = server.get("/audit").body();
+            assertTrue(audit.contains("high availability of group campus"), audit);
+            assertEquals(200, server.put(path, "").statusCode());
+            assertTrue(server.node.inForce.document().matches("(?s).*failover: \"?automatic.*"));
+            problem(404, ErrorCode.UNKNOWN_GROUP, server.delete("/groups/none/high-availability"));
+        } finally {
+            server.node.inForce = before;
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.understudy.presence.store.PresenceTables;
 import io.understudy.presence.view.ServerReport;
 import io.understudy.presence.view.SessionCount;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -50,6 +51,13 @@ public final class PresenceFixture implements AutoCloseable {
                         List.of("chat-a", "chat-b"),
                         new SessionCount(
                                 14_200, 310, 2_150, Map.of("chat-a", 6_700, "chat-b", 7_500))));
+        Files.writeString(
+                Files.createDirectories(run).resolve("presence-state"),
+                """
+                UNDERSTUDY_PRESENCE_1_GROUP=campus
+                UNDERSTUDY_PRESENCE_1_NODES=alpha@10.77.0.1,beta@10.77.0.2
+                UNDERSTUDY_PRESENCE_1_FAILOVER=manual
+                """);
         ServiceFixture.publish(
                 run,
                 BuiltInService.PRESENCE,

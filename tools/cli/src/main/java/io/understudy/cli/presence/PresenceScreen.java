@@ -4,6 +4,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.text.Columns;
 import io.understudy.cli.text.ShortNames;
 import io.understudy.core.timing.RecoveryParameter;
+import io.understudy.presence.view.PresenceGroup;
 import io.understudy.presence.view.PresenceServer;
 import io.understudy.presence.view.PresenceState;
 import io.understudy.presence.view.SessionCount;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The homes and servers of a pair as text, with a column for each node. */
+/** The homes and servers of a chat domain as text, with a column for each node. */
 final class PresenceScreen {
 
     private static final int FIRST = 34;
@@ -34,6 +35,13 @@ final class PresenceScreen {
                 state.dualRegistration() ? "users.head-dual" : "users.head",
                 state.domain(),
                 state.waiting());
+        for (PresenceGroup group : state.groups()) {
+            if (group.nodes().size() > 1) {
+                console.say(
+                        group.highAvailability() ? "users.group-ha-on" : "users.group-ha-off",
+                        group.name());
+            }
+        }
         for (UserHome home : state.homes()) {
             String node =
                     servers.stream()

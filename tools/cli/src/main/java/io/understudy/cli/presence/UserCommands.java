@@ -55,6 +55,7 @@ public final class UserCommands extends CommandGroup {
                         "home",
                         "remove",
                         "dual",
+                        "ha",
                         "send-home",
                         "drain",
                         "undrain",
@@ -199,16 +200,41 @@ public final class UserCommands extends CommandGroup {
     int dual(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "on|off", descriptionKey = "users.SWITCH") String word) {
+        String method = isOn(word) ? "PUT" : "DELETE";
+        return show(
+                node, client -> client.change(method, PRESENCE + "/dual-registration", Map.of()));
+    }
+
+    private boolean isOn(String word) {
         if (!List.of("on", "off").contains(word)) {
             throw console.failure(ExitCode.USAGE, "users.no-switch", word);
         }
-        return show(
-                node,
-                client ->
-                        client.change(
-                                word.equals("on") ? "PUT" : "DELETE",
-                                PRESENCE + "/dual-registration",
-                                Map.of()));
+        return word.equals("on");
+    }
+
+    /** Turns high availability on or off for a group. */
+    @Command
+    int ha(
+            @Mixin NodeOptions node,
+            @Parameters(index = "0", paramLabel = "on|off", descriptionKey = "users.HA")
+                    String word,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            defaultValue = "",
+                            paramLabel = "GROUP",
+                            descriptionKey = "users.GROUP")
+                    String group) {
+        boolean on = isOn(word);
+        JsonNode answer = HighAvailability.set(console, node.client(console), group, on);
+        node.tell(
+                console,
+                answer,
+                () ->
+                        console.say(
+                                on ? "users.group-ha-on" : "users.group-ha-off",
+                                answer.path("group").asText()));
+        return ExitCode.DONE;
     }
 
     /** Sends those home who are at the other node. */
@@ -250,10 +276,12 @@ public final class UserCommands extends CommandGroup {
                 Integer.toString(URI.create(node.entries(console).get(0).url()).getPort()));
         for (ClusterView.Group group :
                 client.as(client.get("/api/v1/cluster"), ClusterView.class).groups()) {
+            // The first home is in the first group, whose re-login limits apply to all.
             if (group.instances().stream()
                     .anyMatch(
                             one ->
                                     state.homes().stream()
+                                            .limit(1)
                                             .anyMatch(home -> home.name().equals(one.name())))) {
                 values.putAll(group.timers());
                 values.put("fallback", group.fallback().toLowerCase(Locale.ROOT));

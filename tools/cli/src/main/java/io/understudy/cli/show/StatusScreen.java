@@ -6,6 +6,7 @@ import static io.understudy.cli.text.Columns.right;
 import static io.understudy.cli.text.Columns.width;
 
 import io.understudy.cli.Console;
+import io.understudy.cli.presence.HighAvailability;
 import io.understudy.cli.text.Durations;
 import io.understudy.cli.text.ShortNames;
 import io.understudy.core.view.CastingView;
@@ -198,6 +199,9 @@ public final class StatusScreen {
             modes = words.text("status.group-goes-on", modes);
         }
         lines.add(style.strong(cut(modes, WIDTH)));
+        if (HighAvailability.isPresenceGroup(group) && "MANUAL".equals(upper(group.failover()))) {
+            wrapped(2, words.text("status.ha-off", group.name()), style::warning);
+        }
         for (ClusterView.NodeState state : group.states()) {
             String name = words.of("state", state.state());
             String reason = words.of("reason", state.reason());
