@@ -1,5 +1,5 @@
-// Many users at once, each with TLS, SCRAM, acknowledgements, a roster and presence. They keep the
-// re-login limits that their server names, follow see-other-host, and can register twice.
+// Many users at once, each with TLS, SCRAM, acknowledgements, a roster and presence. The shipped
+// failover.mjs decides where and when they log in. A real XMPP library would be too slow for so many.
 // Arguments: host, port, domain, prefix of the names, how many, "dual" or "single". The password is in CHAT_PASSWORD.
 // Standard output has a line whenever it is news: how many are served, are inactive besides, and have ever been served anew.
 
@@ -7,12 +7,12 @@ import { createHash, createHmac, pbkdf2Sync, randomBytes } from "node:crypto";
 import net from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 import tls from "node:tls";
+import { Failover, NAMESPACE } from "./failover.mjs";
 
 const [home, port, domain, prefix, many, mode] = process.argv.slice(2);
 const HEADER = `<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='${domain}'>`;
 const SASL = "xmlns='urn:ietf:params:xml:ns:xmpp-sasl'";
 const SM = "xmlns='urn:xmpp:sm:3'";
-const OURS = "xmlns='urn:understudy:presence:0'";
 const secureContext = tls.createSecureContext();
 const salted = new Map();
 const counts = { served: 0, inactive: 0, again: 0 };
@@ -25,10 +25,11 @@ class Stream {
   rest = "";
   heard = "";
   handled = 0;
+  closed = false;
 
-  constructor(host) {
+  constructor(address) {
     this.ended = new Promise((done) => { this.end = done; });
-    this.use(net.connect({ host, port: Number(port), noDelay: true }));
+    this.use(net.connect({ ...address, noDelay: true }));
   }
 
   use(socket) {
@@ -55,7 +56,8 @@ class Stream {
         }
       }
     }
-    this.elsewhere ??= text.match(/<see-other-host[^>]*>([^<:]*)/)?.[1];
+    const target = text.match(/<see-other-host[^>]*>([^<:]*):(\d+)/);
+    this.redirect ??= target ? { host: target[1], port: Number(target[2]) } : undefined;
     if (this.wanted) {
       this.heard += text;
       const found = this.heard.match(this.wanted.pattern);
@@ -76,6 +78,20 @@ class Stream {
 
   iq(type, element) {
     return this.ask(`<iq type='${type}' id='q'>${element}</iq>`, /<iq [^>]*id='q'[^>]*?(\/>|>.*?<\/iq>)/s).then(([answer]) => answer);
+  }
+
+  async request(type, name, attributes = {}) {
+    const written = Object.entries(attributes).map(([key, value]) => ` ${key}='${value}'`).join("");
+    const answer = await this.iq(type, `<${name} xmlns='${NAMESPACE}'${written}/>`);
+    if (attribute(answer, "type") !== "result") {
+      throw new Error(answer);
+    }
+    const element = answer.match(new RegExp(`<${name} [^>]*`))?.[0] ?? "";
+    return Object.fromEntries([...element.matchAll(/ ([\w-]+)='([^']*)'/g)].map(([, key, value]) => [key, value]));
+  }
+
+  drop() {
+    this.socket.destroy();
   }
 
   // Clients keep the salted password, as the salt stays.
@@ -109,56 +125,29 @@ class Stream {
   }
 }
 
-const relogin = (told) => pause(Number(attribute(told, "relogin-least")) + Math.random() * (attribute(told, "relogin-most") - attribute(told, "relogin-least")));
-
-// Holds an inactive session on the backup node for as long as the active one lasts.
-async function register(name, active, told) {
-  for (await relogin(told); !active.closed; await pause(10000 + Math.random() * 20000)) {
-    const stream = new Stream(attribute(told, "backup"));
-    try {
-      await stream.open(name);
-      if (attribute(await stream.iq("set", `<inactive ${OURS}/>`), "type") === "result" && !active.closed) {
-        active.inactive = stream;
-        counts.inactive++;
-        await Promise.race([stream.ended, active.ended]);
-        counts.inactive--;
-        continue;
-      }
-    } catch {
-      // The backup node is away, and is tried again.
-    }
-    stream.socket.destroy();
-  }
-}
-
-async function user(name) {
-  let former;
-  let told;
-  let next = {};
-  for (;;) {
-    const stream = next.inactive?.closed === undefined && next.inactive || new Stream(next.elsewhere ?? home);
-    try {
-      await (stream === next.inactive ? stream.iq("set", `<activate ${OURS} previd='${former.id}' h='${former.handled}'/>`) : stream.open(name, former));
+function user(name) {
+  let served = false;
+  const inactive = new Set();
+  const leave = (stream) => { counts.inactive -= inactive.delete(stream) ? 1 : 0; };
+  new Failover({
+    address: { host: home, port: Number(port) },
+    dual: mode === "dual",
+    connect: (address, former) => new Stream(address).open(name, former),
+    async activate(stream) {
+      leave(stream);
       await stream.iq("get", "<query xmlns='jabber:iq:roster'/>");
       await stream.ask("<presence/>", new RegExp(`<presence [^>]*from='${name}@`));
-      told = await stream.iq("get", `<home ${OURS}/>`);
-    } catch {
-      next = {};
-      await pause(100 + Math.random() * 400);
-      continue;
-    }
-    counts.served++;
-    counts.again += former ? 1 : 0;
-    if (mode === "dual" && attribute(told, "dual") === "true") {
-      register(name, stream, told);
-    }
-    await stream.ended;
-    counts.served--;
-    former = next = stream;
-    if (!stream.elsewhere && (!stream.inactive || stream.inactive.closed)) {
-      await relogin(told);
-    }
-  }
+      counts.served++;
+      counts.again += served ? 1 : 0;
+      served = true;
+      stream.ended.then(() => counts.served--);
+    },
+    onInactive(stream) {
+      inactive.add(stream);
+      counts.inactive++;
+      stream.ended.then(() => leave(stream));
+    },
+  }).run();
 }
 
 let said = "";

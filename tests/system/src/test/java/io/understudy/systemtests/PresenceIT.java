@@ -15,6 +15,7 @@ import io.understudy.systemtests.chat.ChatCrowd;
 import io.understudy.systemtests.chat.Profanity;
 import io.understudy.systemtests.chat.ScriptedClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -425,6 +427,88 @@ class PresenceIT {
                         state.servers().stream()
                                 .allMatch(one -> one.report().sessions().inactive() == 0));
         command("users", "dual", "on");
+    }
+
+    private ScriptedClient member(String name, String mode) throws Exception {
+        add(BETA, name, FIRST);
+        ScriptedClient client =
+                kept(new ScriptedClient(site, "member.mjs", homes.get(FIRST), PORT, name, mode));
+        until(name + " is online", () -> client.after("online").size() == 1);
+        return client;
+    }
+
+    @Test
+    @Order(2)
+    @Tag("slow")
+    void theClientLibraryWaitsForItsTurnUnlessItHasASecondSession() throws Exception {
+        Duration least = Duration.ofSeconds(15);
+        cluster.apply(
+                command("config", "show")
+                        .replace(
+                                "start-limit:",
+                                "relogin-least: 15s\n  relogin-most: 16s\n  start-limit:"));
+        Await.pass(Duration.ofSeconds(2));
+        ScriptedClient dual = member("dual", "dual");
+        ScriptedClient single = member("single", "single");
+        until("the second session is there", () -> !dual.after("inactive").isEmpty());
+        AtomicInteger written = new AtomicInteger();
+        ScheduledExecutorService writing = Executors.newSingleThreadScheduledExecutor();
+        kept(writing::shutdownNow);
+        ScheduledFuture<?> lines =
+                writing.scheduleWithFixedDelay(
+                        () -> writeToEachOther(dual, single, written.incrementAndGet()),
+                        0,
+                        100,
+                        TimeUnit.MILLISECONDS);
+        until("they chat", () -> !single.after("got").isEmpty());
+
+        long killed = System.nanoTime();
+        cluster.killNodes(List.of(ALPHA));
+        until("the single one is back", () -> single.after("online").size() > 1);
+        assertTrue(System.nanoTime() - killed >= least.toNanos(), "it did not wait");
+        until("the dual one is back", () -> dual.after("online").size() > 1);
+        assertEquals(cluster.layout().address(BETA), dual.after("online").get(1));
+        assertEquals(homes.get(FIRST), single.after("online").get(1));
+
+        cluster.member(ALPHA).start();
+        cluster.awaitWhole(BETA);
+        await(
+                BETA,
+                state ->
+                        state.servers().stream()
+                                .allMatch(one -> one.works() && one.report().linked()));
+        command("fallback", FIRST);
+        until(
+                "the single one has followed both redirects",
+                () -> single.after("online").size() == 4);
+        lines.cancel(false);
+        writing.submit(() -> null).get();
+        List<String> all =
+                IntStream.rangeClosed(1, written.get()).mapToObj(i -> "line " + i).toList();
+        for (ScriptedClient client : List.of(dual, single)) {
+            until("everything has come", () -> client.after("got").containsAll(all));
+            until(
+                    "everything is acknowledged",
+                    () -> client.after("acknowledged").containsAll(all));
+            assertEquals(all, client.after("got"));
+        }
+
+        dual.endInput();
+        command("users", "remove", "single");
+        until("both have ended", () -> !dual.isRunning() && !single.isRunning());
+        until("the dual one has logged out", () -> dual.after("ended").equals(List.of("stopped")));
+        until(
+                "the single one is refused",
+                () -> single.after("ended").equals(List.of("not-authorized")));
+    }
+
+    private static void writeToEachOther(ScriptedClient dual, ScriptedClient single, int number) {
+        try {
+            dual.say("single line " + number);
+            single.say("dual line " + number);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void killServer(String node) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class ScriptedClient implements AutoCloseable {
 
     private static final Path SOURCES = Path.of("clients");
+    private static final Path LIBRARY = Path.of("..", "..", "config", "presence");
     private static final Path INSTALLED = Path.of("target", "clients");
 
     /** The client's output so far. */
@@ -77,17 +78,22 @@ public final class ScriptedClient implements AutoCloseable {
                         "chatter.mjs",
                         "crowd.mjs",
                         "device.mjs",
-                        "device.py")) {
-            Files.copy(
-                    SOURCES.resolve(name),
-                    INSTALLED.resolve(name),
-                    StandardCopyOption.REPLACE_EXISTING);
+                        "device.py",
+                        "member.mjs")) {
+            copy(SOURCES.resolve(name));
         }
+        copy(LIBRARY.resolve("client.mjs"));
+        copy(LIBRARY.resolve("failover.mjs"));
         assertEquals(
                 Optional.empty(),
                 shell(
                         "test -d node_modules/@xmpp/client || npm ci --ignore-scripts --no-audit --no-fund",
                         INSTALLED));
+    }
+
+    private static void copy(Path file) throws IOException {
+        Files.copy(
+                file, INSTALLED.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Returns what a command has said if it fails. */
@@ -105,6 +111,15 @@ public final class ScriptedClient implements AutoCloseable {
     public void say(String line) throws IOException {
         process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
+    }
+
+    /** Ends the client's input. */
+    public void endInput() throws IOException {
+        process.getOutputStream().close();
+    }
+
+    public boolean isRunning() {
+        return process.isAlive();
     }
 
     /** Returns what follows a word in the lines that begin with it. */
