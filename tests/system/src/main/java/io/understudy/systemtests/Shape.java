@@ -144,7 +144,12 @@ public final class Shape implements AutoCloseable {
 
     /** Returns a node's REST. */
     public NodeApi node(String name) {
-        return new NodeApi("http://" + address(name) + ":" + HTTP, data(name).resolve("token"));
+        return new NodeApi(url(name), data(name).resolve("token"));
+    }
+
+    /** Returns the URL of a node's console. */
+    public String url(String name) {
+        return "http://" + address(name) + ":" + HTTP;
     }
 
     /** Applies a group file through a node, as soon as it takes it; fails if it never will. */
