@@ -2685,6 +2685,51 @@ paths:
                 $ref: "#/components/schemas/GroupTree"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/groups/{name}/high-availability:
+    put:
+      tags:
+      - "groups"
+      operationId: "highAvailabilityTurnOn"
+      summary: "Turn high availability on for a group"
+      description: "Sets `failover: automatic`."
+      x-permission: "configuration.change"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HighAvailability"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "groups"
+      operationId: "highAvailabilityTurnOff"
+      summary: "Turn high availability off for a group"
+      description: "Sets `failover: manual`, which also ends dual registration on the group's presence servers. It does not expire."
+      x-permission: "configuration.change"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HighAvailability"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/groups/{name}/pair:
     post:
       tags:
@@ -5752,6 +5797,11 @@ paths:
         description: "true: only check, and report what would change"
         schema:
           type: "string"
+      - name: "group"
+        in: "query"
+        description: "Remove it from this group only"
+        schema:
+          type: "string"
       responses:
         "200":
           description: "Success"
@@ -5767,7 +5817,7 @@ paths:
       - "services"
       operationId: "builtInServiceEnable"
       summary: "Enable a built-in service"
-      description: "Checks both nodes, then adds the service with its database, keys and backup. Returns before it runs: poll its state. Idempotent."
+      description: "Checks both nodes, then adds the service with its database, keys and backup. Returns before it runs: poll its state. Idempotent. For presence, `group` adds a further group to the domain, and `nodes` creates that group."
       x-permission: "services.change"
       parameters:
       - name: "service"
@@ -9440,6 +9490,16 @@ components:
           - "null"
           additionalProperties:
             type: "string"
+        group:
+          type:
+          - "string"
+          - "null"
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
     Entitlement:
       type: "object"
       properties:
@@ -9899,6 +9959,20 @@ components:
           type:
           - "string"
           - "null"
+    HighAvailability:
+      type: "object"
+      properties:
+        group:
+          type:
+          - "string"
+          - "null"
+        highAvailability:
+          type: "boolean"
+        changed:
+          type: "boolean"
+      required:
+      - "highAvailability"
+      - "changed"
     HoldRequest:
       type: "object"
       properties:
@@ -11972,6 +12046,23 @@ components:
             $ref: "#/components/schemas/PreflightCheck"
       required:
       - "passed"
+    PresenceGroup:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        nodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        highAvailability:
+          type: "boolean"
+      required:
+      - "highAvailability"
     PresenceServer:
       type: "object"
       properties:
@@ -12041,6 +12132,12 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/PresenceServer"
+        groups:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/PresenceGroup"
       required:
       - "port"
       - "linkPort"
