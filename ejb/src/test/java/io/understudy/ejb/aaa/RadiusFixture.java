@@ -3,6 +3,8 @@ package io.understudy.ejb.aaa;
 import static org.awaitility.Awaitility.await;
 
 import io.understudy.aaa.control.RadiusControl;
+import io.understudy.aaa.pool.PoolRepository;
+import io.understudy.aaa.quota.QuotaTables;
 import io.understudy.aaa.server.RadiusServer;
 import io.understudy.aaa.server.RadiusSettings;
 import io.understudy.aaa.store.RadiusTables;
@@ -14,12 +16,14 @@ import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.part.store.SealedSecrets;
+import io.understudy.part.store.WritableCopy;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,6 +54,11 @@ public final class RadiusFixture implements AutoCloseable {
                         SecretEncryption.OWN);
         maintenance.run();
         maintenance.close();
+        WritableCopy quotas = QuotaTables.writable(postgres::place);
+        Connection connection = quotas.connect();
+        PoolRepository.createTables(connection);
+        connection.commit();
+        quotas.close();
         publish(Map.of());
     }
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,9 +38,20 @@ public final class SessionOrders {
     public static long change(
             Connection connection, long session, Map<String, String> change, String maker)
             throws SQLException {
+        return change(
+                connection,
+                session,
+                change.entrySet().stream().map(e -> e.getKey() + " = " + e.getValue()).toList(),
+                maker);
+    }
+
+    /** As above, with lines like {@code Filter-Id = guests}, which may repeat an attribute. */
+    public static long change(
+            Connection connection, long session, List<String> change, String maker)
+            throws SQLException {
         String lines =
-                change.entrySet().stream()
-                        .map(e -> (e.getKey() + " = " + e.getValue()).replaceAll("\\R", " "))
+                change.stream()
+                        .map(line -> line.replaceAll("\\R", " "))
                         .collect(Collectors.joining("\n"));
         return order(connection, session, lines, maker);
     }

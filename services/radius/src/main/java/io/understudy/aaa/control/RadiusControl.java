@@ -2,6 +2,7 @@ package io.understudy.aaa.control;
 
 import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.quota.UsageReporter;
 import io.understudy.aaa.view.RadiusStatistics;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
@@ -13,11 +14,14 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The control port of the RADIUS server. It serves test logins and statistics. */
+/** The control port of the RADIUS server. It serves test logins, usage and statistics. */
 public final class RadiusControl implements ControlRoutes {
 
     /** The path to which a {@link TrialLogin} is posted. */
     public static final String TEST_LOGIN = "trial";
+
+    /** The path to which a {@link UsageReporter.Request} is posted. */
+    public static final String USAGE = "usage";
 
     /** The path of the {@link RadiusStatistics}. */
     public static final String STATISTICS = "statistics";
@@ -42,16 +46,19 @@ public final class RadiusControl implements ControlRoutes {
 
     private final Supplier<Optional<Policy>> policy;
     private final Supplier<RadiusStatistics> statistics;
+    private final UsageReporter usage;
     private final LoginTester tester;
 
     public RadiusControl(
             Supplier<Optional<Policy>> policy,
             Supplier<RadiusStatistics> statistics,
+            UsageReporter usage,
             Optional<DirectoryUsers> directory,
             Clock clock,
             String node) {
         this.policy = policy;
         this.statistics = statistics;
+        this.usage = usage;
         this.tester = new LoginTester(new SecureRandom(), directory, clock, node);
     }
 
@@ -59,6 +66,11 @@ public final class RadiusControl implements ControlRoutes {
     public Optional<Route> route(String method, String path) {
         if (method.equals("GET") && path.equals(STATISTICS)) {
             return Optional.of(request -> statistics.get());
+        }
+        if (method.equals("POST") && path.equals(USAGE)) {
+            return Optional.of(
+                    request ->
+                            usage.report(request.as(UsageReporter.Request.class), currentPolicy()));
         }
         return method.equals("POST") && path.equals(TEST_LOGIN)
                 ? Optional.of(request -> test(request.as(TrialLogin.class)))
@@ -74,10 +86,14 @@ public final class RadiusControl implements ControlRoutes {
                 || login.station() != null && login.station().length() > MAX_NAME_LENGTH) {
             throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "aaa-trial-long");
         }
+        return tester.decide(login, currentPolicy());
+    }
+
+    private Policy currentPolicy() throws ServiceException {
         Optional<Policy> current = policy.get();
         if (current.isEmpty()) {
             throw new ServiceException(ServiceException.Kind.PART_SILENT, "aaa-no-users");
         }
-        return tester.decide(login, current.get());
+        return current.get();
     }
 }

@@ -52,13 +52,22 @@ public final class LoginReasons {
                             4,
                             "the time quota (?<name>\\S+) of (?<found>\\d+) seconds is used up"),
                     new Sentence(
+                            "VOLUME_QUOTA",
+                            4,
+                            "the volume quota (?<name>\\S+) of (?<found>\\d+) bytes is used up"),
+                    new Sentence(
+                            "THROTTLED", 6, ".*; throttled, as the \\w+ quota (?<name>\\S+) of .*"),
+                    new Sentence("VOLUME_UNCHECKED", 6, ".*; the volume quota was not checked, .*"),
+                    new Sentence(
                             "QUOTA_UNCHECKED",
                             6,
                             ".*; the time quota was not checked, as the database did not answer"),
                     new Sentence("POOL_FULL", 4, "the IP pool (?<name>.*) has no free address: .*"),
                     new Sentence("NO_POOL", 6, ".*; the IP pool (?<name>.*) is not in radippool"),
                     new Sentence(
-                            "NEEDS_DATABASE", 4, "time quotas and IP pools need a database: .*"),
+                            "NEEDS_DATABASE",
+                            4,
+                            "(?:time )?quotas and IP pools need a database: .*"),
                     new Sentence("ENDED", 4, "(?<name>.*) has ended on (?<at>\\S+)"),
                     new Sentence("TIMES", 4, "(?<name>.*) may log in at (?<times>.*) only"),
                     new Sentence(

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,8 @@ final class Evaluation {
     private final Authentication authentication = new Authentication();
     private final List<CommandRule> commands = new ArrayList<>();
     private final ReplyBuilder reply = new ReplyBuilder();
-    private final Map<TimeQuota.Period, TimeQuota> quotas = new EnumMap<>(TimeQuota.Period.class);
+    private final Map<QuotaType, Quota> quotas = new LinkedHashMap<>();
+    private final Map<PoolType, LoginTerms.Pool> pools = new EnumMap<>(PoolType.class);
     private Optional<Ruling.Refusal> blocked = Optional.empty();
     private Optional<Ruling.Refusal> outOfTime = Optional.empty();
     private Optional<Check> unmet = Optional.empty();
@@ -26,7 +28,7 @@ final class Evaluation {
     private Optional<SessionLimit> upperLimit = Optional.empty();
     private boolean ownLimit;
     private RuleSet current;
-    private Optional<LoginTerms.Pool> pool = Optional.empty();
+    private Optional<Throttle> throttle = Optional.empty();
     private Optional<String> profile = Optional.empty();
     private Optional<Instant> sessionEnd = Optional.empty();
 
@@ -125,12 +127,23 @@ final class Evaluation {
         return Optional.of(one.filter(first -> first.most() <= other.most()).orElse(other));
     }
 
-    void limitTime(TimeQuota quota, boolean override) {
-        quotas.merge(quota.period(), quota, (earlier, later) -> override ? later : earlier);
+    void limitUsage(Quota quota, boolean override) {
+        quotas.merge(quota.type(), quota, (earlier, later) -> override ? later : earlier);
     }
 
     void usePool(LoginTerms.Pool named, boolean override) {
-        pool = Optional.of(override ? named : pool.orElse(named));
+        pools.merge(named.type(), named, (earlier, later) -> override ? later : earlier);
+    }
+
+    void throttle(Throttle slower, boolean override) {
+        throttle = Optional.of(override ? slower : throttle.orElse(slower));
+    }
+
+    LoginTerms terms() {
+        return quotas.isEmpty() && pools.isEmpty()
+                ? LoginTerms.NONE
+                : new LoginTerms(
+                        List.copyOf(quotas.values()), throttle, List.copyOf(pools.values()));
     }
 
     void useProfile(String name, boolean override) {
@@ -182,7 +195,7 @@ final class Evaluation {
                 attributes,
                 upperLimit.flatMap(cap -> lower(limit, cap)).or(() -> limit),
                 commands,
-                new LoginTerms(List.copyOf(quotas.values()), pool));
+                terms());
     }
 
     /** RFC 3579 does not allow Reply-Message beside EAP-Message. */

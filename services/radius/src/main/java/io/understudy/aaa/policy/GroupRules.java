@@ -21,6 +21,7 @@ final class GroupRules {
     private final Map<String, RuleSet> groups = new HashMap<>();
     private final List<RuleSet> defaults = new ArrayList<>();
     private final boolean slowPasswords;
+    private final boolean quotas;
 
     GroupRules(
             PolicyTables tables, RuleCompiler compiler, Consumer<RuleCompiler.Problem> problems) {
@@ -55,6 +56,9 @@ final class GroupRules {
                 Stream.concat(groups.values().stream(), defaults.stream())
                         .flatMap(set -> set.passwords().stream())
                         .anyMatch(KnownPassword::isSlow);
+        quotas =
+                Stream.concat(groups.values().stream(), defaults.stream())
+                        .anyMatch(set -> !set.quotas().isEmpty());
     }
 
     /** A row of a file may have no id, and then gets its position. */
@@ -67,6 +71,10 @@ final class GroupRules {
                     .add(new AttributeRow(id, row.name(), row.attribute(), row.op(), row.value()));
         }
         return grouped;
+    }
+
+    boolean haveQuotas() {
+        return quotas;
     }
 
     boolean haveSlowPasswords() {

@@ -116,13 +116,40 @@ public final class Policy {
         return sets;
     }
 
-    /** Returns whether a session that has ended may still count toward a time quota of its user. */
+    /** Returns whether a session that has ended may still count toward a quota of its user. */
     public boolean countsTowardQuota(String name, Instant ended, Instant now) {
         Optional<UserRows> rows = find(name);
         return isPastLimit(name)
                 || Stream.concat(rows.map(this::compile).stream(), possibleGroups(rows).stream())
                         .flatMap(set -> set.quotas().stream())
-                        .anyMatch(quota -> !ended.isBefore(quota.start(now.atZone(zone))));
+                        .anyMatch(
+                                quota ->
+                                        !ended.isBefore(
+                                                quota.type().period().start(now.atZone(zone))));
+    }
+
+    /** Returns whether any group sets a quota. */
+    public boolean groupsHaveQuotas() {
+        return groups.haveQuotas();
+    }
+
+    /**
+     * Returns the quotas of a running session. The user's own conditions count as met, since an
+     * accounting packet may lack what the login had.
+     */
+    public LoginTerms termsOf(String name, Packet request, Instant now) {
+        Optional<UserRows> rows = find(name);
+        Optional<RuleSet> own = rows.map(this::compile);
+        Evaluation session = begin(request, groupsOf(rows), now);
+        groups.applyEntries(own.filter(RuleSet::isEntry), session);
+        Optional<RuleSet> inTables = own.filter(set -> !set.isEntry());
+        inTables.ifPresent(session::apply);
+        if (inTables.flatMap(RuleSet::fallThrough).orElse(true)) {
+            applyGroupsAndProfile(session);
+        }
+        return rows.isPresent() || session.decidesAuthentication()
+                ? session.terms()
+                : LoginTerms.NONE;
     }
 
     /** The rows of such a user are not known, so no profile may stand in for them. */

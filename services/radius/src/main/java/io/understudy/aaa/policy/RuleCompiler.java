@@ -2,7 +2,6 @@ package io.understudy.aaa.policy;
 
 import io.understudy.aaa.policy.Authentication.Demand;
 import io.understudy.aaa.policy.PolicyTables.AttributeRow;
-import io.understudy.aaa.policy.TimeQuota.Period;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -26,29 +24,18 @@ import java.util.regex.Pattern;
  * Thread-safe.
  */
 final class RuleCompiler {
-    private static final Map<String, Period> QUOTAS =
-            Map.of(
-                    "max-daily-session",
-                    Period.DAY,
-                    "max-weekly-session",
-                    Period.WEEK,
-                    "max-monthly-session",
-                    Period.MONTH,
-                    "max-all-session",
-                    Period.TOTAL,
-                    "expire-after",
-                    Period.SINCE_FIRST_LOGIN,
-                    "access-period",
-                    Period.SINCE_FIRST_LOGIN);
     private static final Set<String> CONTROLS =
             Set.of(
                     "auth-type",
+                    "delegated-prefix-pool",
                     "exact-user-name",
                     "expiration",
                     "fall-through",
+                    "framed-prefix-pool",
                     "import-blocked",
                     "login-time",
                     "pool-name",
+                    "quota-throttle",
                     "simultaneous-use",
                     "user-profile",
                     "users-file-entry");
@@ -101,7 +88,7 @@ final class RuleCompiler {
 
     /** Returns whether an attribute, in lower case, instructs the server and is never sent. */
     static boolean isControl(String attribute) {
-        return CONTROLS.contains(attribute) || QUOTAS.containsKey(attribute);
+        return CONTROLS.contains(attribute) || QuotaType.named(attribute).isPresent();
     }
 
     /** Returns the password of a check row if it takes long to verify. */
@@ -134,7 +121,7 @@ final class RuleCompiler {
         private final List<KnownPassword> passwords = new ArrayList<>(1);
         private final List<Consumer<Evaluation>> actions = new ArrayList<>();
         private final List<String> profiles = new ArrayList<>();
-        private final List<TimeQuota> quotas = new ArrayList<>(0);
+        private final List<Quota> quotas = new ArrayList<>(0);
         private final Set<String> assigned = new HashSet<>(4);
         private Optional<Boolean> fallThrough = Optional.empty();
         private OptionalInt position = OptionalInt.empty();
@@ -227,7 +214,7 @@ final class RuleCompiler {
             if (RuleSupport.isVolume(item.attribute())) {
                 throw new IllegalArgumentException(
                         item.attribute()
-                                + " is a volume quota, which is not enforced here; deleting the row lifts the quota");
+                                + " is a volume quota without a period; replace the row with Max-All-Octets, Max-Monthly-Octets or Max-Daily-Octets");
             }
             Check check = condition(source, item);
             if (RuleSupport.isReplyOnly(item.attribute())) {
@@ -375,16 +362,25 @@ final class RuleCompiler {
                     SessionLimit sessions = SessionLimit.read(value, source.rule());
                     yield login -> login.limitSessions(sessions, replaces);
                 }
-                case "pool-name" ->
-                        login -> login.usePool(new LoginTerms.Pool(value, source.rule()), replaces);
+                case "pool-name", "framed-prefix-pool", "delegated-prefix-pool" -> {
+                    LoginTerms.Pool pool =
+                            new LoginTerms.Pool(
+                                    PoolType.named(key).orElseThrow(), value, source.rule());
+                    yield login -> login.usePool(pool, replaces);
+                }
+                case "quota-throttle" -> {
+                    Throttle throttle = Throttle.parse(value);
+                    yield login -> login.throttle(throttle, replaces);
+                }
                 case "user-profile" -> {
                     profiles.add(value);
                     yield login -> login.useProfile(value, replaces);
                 }
                 default -> {
-                    TimeQuota quota = TimeQuota.parse(QUOTAS.get(key), value, source.rule());
+                    Quota quota =
+                            Quota.parse(QuotaType.named(key).orElseThrow(), value, source.rule());
                     quotas.add(quota);
-                    yield login -> login.limitTime(quota, replaces);
+                    yield login -> login.limitUsage(quota, replaces);
                 }
             };
         }

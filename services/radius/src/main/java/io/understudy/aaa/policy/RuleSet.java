@@ -22,7 +22,7 @@ record RuleSet(
         List<Check> checks,
         List<KnownPassword> passwords,
         List<String> profiles,
-        List<TimeQuota> quotas,
+        List<Quota> quotas,
         List<Consumer<Evaluation>> actions,
         Optional<Boolean> fallThrough,
         boolean rejects,

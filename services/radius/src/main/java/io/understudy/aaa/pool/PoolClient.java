@@ -5,6 +5,7 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.MacAddress;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
+import io.understudy.aaa.policy.PoolType;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -45,6 +46,13 @@ public record PoolClient(String user, String nas, String key, String station, St
                 key,
                 storable(station),
                 storable(session));
+    }
+
+    /** Returns the holder of a lease of this type; one pool can serve both types of prefix. */
+    public PoolClient of(PoolType type) {
+        return type == PoolType.DELEGATED_PREFIX
+                ? new PoolClient(user, nas, keyOfSession(key, type.name()), station, session)
+                : this;
     }
 
     /** Returns the key of this login in leases of earlier releases, which had the session in it. */

@@ -1,15 +1,20 @@
 package io.understudy.aaa.pool;
 
+import io.understudy.aaa.policy.LoginTerms;
+import io.understudy.aaa.policy.PoolType;
 import io.understudy.aaa.query.OnDemandIndex;
 import io.understudy.part.store.BoundSql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Leases addresses from {@code radippool}. Invariants:
+ * Leases IPv4 addresses and IPv6 prefixes from {@code radippool}. Invariants:
  *
  * <ol>
  *   <li>Allocations hold one database lock, and use the database's clock.
@@ -21,6 +26,7 @@ import java.util.Optional;
  */
 public final class PoolRepository {
     private static final long LOCK = 0x1dea_ab02L;
+    private static final Pattern HOLDS = Pattern.compile("\\{holds ([\\w.]+)}");
 
     private static final String CREATE_POOLS =
             """
@@ -52,8 +58,7 @@ public final class PoolRepository {
     /** A session that was closed for missing updates may still be there. */
     private static final String SESSIONS =
             """
-            SELECT FROM radacct s WHERE s.framedipaddress = p.framedipaddress
-                AND (s.acctstoptime IS NULL OR s.acctterminatecause = 'Lost-Service'
+            SELECT FROM radacct s WHERE {holds p.framedipaddress} AND (s.acctstoptime IS NULL OR s.acctterminatecause = 'Lost-Service'
                     AND s.acctstoptime > now() - ? * interval '1 s')
             """;
 
@@ -61,9 +66,9 @@ public final class PoolRepository {
             "SELECT FROM understudy_pool_lease l WHERE l.address = p.framedipaddress AND l.expires > now()";
 
     /** Accounting trusts a device's clock within five minutes. */
-    private static final String ENDED =
+    static final String ENDED =
             """
-            EXISTS (SELECT FROM radacct s WHERE s.framedipaddress = l.address
+            EXISTS (SELECT FROM radacct s WHERE {holds l.address}
                 AND s.acctstoptime > l.granted - interval '5 min'
                 AND (s.acctstoptime > l.granted + interval '10 min'
                     OR s.radacctid > l.last_session
@@ -78,7 +83,7 @@ public final class PoolRepository {
     private static final String UNADDRESSED =
             """
             SELECT FROM radacct s WHERE s.nasipaddress = %s
-                AND s.acctstoptime IS NULL AND s.framedipaddress IS NULL
+                AND s.acctstoptime IS NULL AND {reported} IS NULL
                 AND s.acctstarttime > (SELECT l.granted - interval '5 min'
                     FROM understudy_pool_lease l WHERE l.address = p.framedipaddress)
                 AND coalesce(s.callingstationid, '') IN ('', p.callingstationid)
@@ -91,10 +96,10 @@ public final class PoolRepository {
      */
     private static final String FIND_OWN =
             """
-            SELECT host(framedipaddress), EXISTS (%1$s) OR EXISTS (%2$s AND NOT %3$s)
+            SELECT abbrev(framedipaddress), EXISTS (%1$s) OR EXISTS (%2$s AND NOT %3$s)
             FROM radippool p, (SELECT ?::text AS id) login
             WHERE pool_name = ? AND nasipaddress = ? AND pool_key IN (?, ?)
-                AND username = ? AND callingstationid = ? AND family(framedipaddress) = 4
+                AND username = ? AND callingstationid = ? AND {usable}
                 AND NOT EXISTS (%1$s AND (s.callingstationid NOT IN ('', p.callingstationid)
                     OR login.id NOT IN ('', s.acctsessionid)))
                 AND NOT (login.id <> '' AND EXISTS (%4$s AND s.acctsessionid <> login.id))
@@ -108,14 +113,14 @@ public final class PoolRepository {
             WITH free AS (
                 SELECT pool_name, framedipaddress, expiry_time FROM radippool p
                 WHERE pool_name = ? AND expiry_time <= localtimestamp(0)
-                    AND text(framedipaddress) LIKE '%%.%%/32'
+                    AND {usable}
                     AND NOT EXISTS (%s OFFSET 0) AND NOT EXISTS (%s OFFSET 0)
                 ORDER BY expiry_time LIMIT 1 FOR UPDATE),
             skipped AS (
                 UPDATE radippool SET expiry_time = localtimestamp(0)
                 WHERE pool_name = (SELECT pool_name FROM free)
                     AND expiry_time < (SELECT expiry_time FROM free))
-            SELECT host(framedipaddress), false FROM free
+            SELECT abbrev(framedipaddress), false FROM free
             """
                     .formatted(LEASE, SESSIONS);
 
@@ -137,7 +142,7 @@ public final class PoolRepository {
     private static final String RELEASE_UNCONFIRMED =
             """
             WITH reporting AS (
-                SELECT DISTINCT s.nasipaddress FROM radippool p JOIN radacct s USING (framedipaddress)
+                SELECT DISTINCT s.nasipaddress FROM radippool p JOIN radacct s ON {holds p.framedipaddress}
                 WHERE p.pool_name = ? AND (s.acctstoptime IS NULL
                     OR s.acctstoptime > now() - interval '1 day' AND s.acctinterval > 0)),
             released AS (
@@ -194,6 +199,43 @@ public final class PoolRepository {
                 "(framedipaddress, acctstoptime) WHERE framedipaddress IS NOT NULL");
     }
 
+    /** Returns the indexes that the queries for prefixes need. */
+    public static List<OnDemandIndex> prefixIndexes() {
+        return Stream.of("framedipv6prefix", "delegatedipv6prefix")
+                .map(
+                        column ->
+                                new OnDemandIndex(
+                                        "radacct_by_" + column,
+                                        "(%1$s, acctstoptime) WHERE %1$s IS NOT NULL"
+                                                .formatted(column)))
+                .toList();
+    }
+
+    /**
+     * Fills in the parts of a statement that depend on the type of pool. A prefix is in use
+     * whichever attribute reports it.
+     */
+    static String sql(String template, PoolType type) {
+        boolean address = type == PoolType.ADDRESS;
+        String column =
+                switch (type) {
+                    case ADDRESS -> "s.framedipaddress";
+                    case FRAMED_PREFIX -> "s.framedipv6prefix";
+                    case DELEGATED_PREFIX -> "s.delegatedipv6prefix";
+                };
+        return HOLDS.matcher(template)
+                .replaceAll(
+                        address
+                                ? "s.framedipaddress = $1"
+                                : "(s.framedipv6prefix = $1 OR s.delegatedipv6prefix = $1)")
+                .replace("{reported}", column)
+                .replace(
+                        "{usable}",
+                        address
+                                ? "text(framedipaddress) LIKE '%.%/32'"
+                                : "text(framedipaddress) LIKE '%:%' AND masklen(framedipaddress) < 128");
+    }
+
     /**
      * Takes the pools' lock and creates the missing tables; the caller commits. This is not a
      * schema migration, because the older node of a rolling upgrade refuses a newer schema.
@@ -212,13 +254,15 @@ public final class PoolRepository {
     }
 
     /** Leases an address, which must not be sent before the caller has committed. */
-    public Allocation allocate(Connection connection, String pool, PoolClient client)
+    public Allocation allocate(Connection connection, LoginTerms.Pool named, PoolClient client)
             throws SQLException {
+        String pool = named.name();
+        PoolType type = named.type();
         createTables(connection);
         Optional<Candidate> found =
                 BoundSql.first(
                         connection,
-                        FIND_OWN,
+                        sql(FIND_OWN, type),
                         Candidate::of,
                         leaseSeconds,
                         client.session(),
@@ -231,14 +275,20 @@ public final class PoolRepository {
                         leaseSeconds,
                         leaseSeconds);
         if (found.isEmpty()) {
-            found = findFree(connection, pool);
+            found = findFree(connection, named);
         }
-        if (found.isEmpty() && BoundSql.change(connection, RELEASE, pool) > 0) {
-            found = findFree(connection, pool);
+        if (found.isEmpty() && BoundSql.change(connection, sql(RELEASE, type), pool) > 0) {
+            found = findFree(connection, named);
         }
         if (found.isEmpty()
-                && BoundSql.change(connection, RELEASE_UNCONFIRMED, pool, pool, leaseSeconds) > 0) {
-            found = findFree(connection, pool);
+                && BoundSql.change(
+                                connection,
+                                sql(RELEASE_UNCONFIRMED, type),
+                                pool,
+                                pool,
+                                leaseSeconds)
+                        > 0) {
+            found = findFree(connection, named);
         }
         if (found.isEmpty()) {
             String exists = "SELECT 1 FROM radippool WHERE pool_name = ? LIMIT 1";
@@ -257,7 +307,9 @@ public final class PoolRepository {
         return new Allocation(true, found.map(Candidate::address));
     }
 
-    private Optional<Candidate> findFree(Connection connection, String pool) throws SQLException {
-        return BoundSql.first(connection, FIND_FREE, Candidate::of, pool, leaseSeconds);
+    private Optional<Candidate> findFree(Connection connection, LoginTerms.Pool pool)
+            throws SQLException {
+        return BoundSql.first(
+                connection, sql(FIND_FREE, pool.type()), Candidate::of, pool.name(), leaseSeconds);
     }
 }

@@ -4,6 +4,7 @@ import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.WritableCopy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,12 +17,19 @@ public final class OnDemandIndex {
 
     private final String name;
     private final String definition;
+    private Optional<String> replaced = Optional.empty();
     private volatile boolean wanted;
     private boolean built;
 
     public OnDemandIndex(String name, String definition) {
         this.name = name;
         this.definition = definition;
+    }
+
+    /** Has an index of an earlier release dropped once this one is ready. */
+    public OnDemandIndex replacing(String former) {
+        replaced = Optional.of(former);
+        return this;
     }
 
     /** Notes that a query needs the index. Any thread. */
@@ -48,6 +56,9 @@ public final class OnDemandIndex {
                 BoundSql.change(
                         connection,
                         "CREATE INDEX CONCURRENTLY " + name + " ON radacct " + definition);
+            }
+            if (replaced.isPresent()) {
+                BoundSql.change(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + replaced.get());
             }
             built = true;
         } finally {

@@ -1,2 +1,2 @@
-/** Measures the online time that counts towards time quotas. */
+/** Counts users' time and data volume, and enforces their quotas on running sessions. */
 package io.understudy.aaa.quota;

@@ -13,6 +13,7 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.proxy.FederationClients;
 import io.understudy.aaa.proxy.RealmProxy;
+import io.understudy.aaa.quota.QuotaVerdicts;
 import io.understudy.aaa.traffic.PortMonitor;
 import io.understudy.aaa.tunnel.Tunnels;
 import java.net.InetAddress;
@@ -160,7 +161,8 @@ final class LoginDesk extends Desk {
             case CHALLENGED -> answer(call, Packet.ACCESS_CHALLENGE, verdict.answer());
             case UNKNOWN -> {
                 // Silence, so that the device asks the other server.
-                if (verdict.why().equals(TermsEnforcer.POOL_UNAVAILABLE)) {
+                if (verdict.why().equals(TermsEnforcer.POOL_UNAVAILABLE)
+                        || verdict.why().equals(QuotaVerdicts.UNAVAILABLE)) {
                     call.request().exempt();
                 }
             }

@@ -14,7 +14,6 @@ import io.understudy.aaa.place.PlaceAnswer;
 import io.understudy.aaa.place.PlaceWish;
 import io.understudy.aaa.place.SessionPlaces;
 import io.understudy.aaa.policy.Device;
-import io.understudy.aaa.policy.LoginTerms;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.RuleRequest;
 import io.understudy.aaa.policy.SessionLimit;
@@ -171,7 +170,7 @@ final class LoginJudge {
 
     /** A user at another site gets an address there. */
     private LoginVerdict forSite(Login login, LoginVerdict verdict) {
-        if (verdict.terms().pool().isEmpty() || !federation.contains(login.from().getAddress())) {
+        if (verdict.terms().pools().isEmpty() || !federation.contains(login.from().getAddress())) {
             return verdict;
         }
         return new LoginVerdict(
@@ -180,7 +179,7 @@ final class LoginJudge {
                 verdict.rule(),
                 verdict.answer(),
                 verdict.limit(),
-                new LoginTerms(verdict.terms().quotas(), Optional.empty()));
+                verdict.terms().withoutPools());
     }
 
     private LoginVerdict withIdentity(Login login, LoginVerdict verdict, Policy policy) {

@@ -28,6 +28,10 @@ import io.understudy.aaa.policy.PolicyFile;
 import io.understudy.aaa.policy.PolicyOptions;
 import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.proxy.RealmProxy;
+import io.understudy.aaa.quota.QuotaMonitor;
+import io.understudy.aaa.quota.QuotaRules;
+import io.understudy.aaa.quota.QuotaTables;
+import io.understudy.aaa.quota.UsageReporter;
 import io.understudy.aaa.radsec.RadSecListener;
 import io.understudy.aaa.radsec.RadSecSettings;
 import io.understudy.aaa.radsec.RadSecTls;
@@ -472,6 +476,16 @@ public final class RadiusServer implements MonitoredService {
                         clock,
                         rules.realms());
         open.push(delivery::close);
+        QuotaMonitor quotas =
+                new QuotaMonitor(
+                        QuotaTables.writable(place),
+                        () -> policy,
+                        new QuotaRules(directory),
+                        enforcer::requestQuotaIndex,
+                        clock);
+        open.push(quotas);
+        delivery.reportTo(quotas::reported);
+        every(Duration.ofMillis(250), "radius-quota-monitor", quotas::run);
         every(Duration.ofMillis(250), "radius-delivery", delivery::deliver);
         TableMaintenance maintenance =
                 new TableMaintenance(housekeeping, secrets, settings.encryption());
@@ -502,6 +516,7 @@ public final class RadiusServer implements MonitoredService {
                         delivery.fault()
                                 .or(follower::fault)
                                 .or(enforcer::fault)
+                                .or(quotas::fault)
                                 .or(given::fault)
                                 .or(orders::fault);
         if (settings.stateFile().isPresent()) {
@@ -537,12 +552,20 @@ public final class RadiusServer implements MonitoredService {
             published.put(
                     RadiusControl.KEY_FILE, settings.keyFile().get().toAbsolutePath().toString());
         }
+        ToldState told = new ToldState(stateFile);
+        UsageReporter usage =
+                new UsageReporter(
+                        () -> told.place(database),
+                        new QuotaRules(directory),
+                        terms.orElseThrow()::requestQuotaIndex,
+                        clock);
+        open.push(usage);
         open.push(
                 new ControlServer(
                         stateFile.resolveSibling(PART),
                         "radius-control",
                         new RadiusControl(
-                                () -> policy, statistics, directory, clock, settings.node()),
+                                () -> policy, statistics, usage, directory, clock, settings.node()),
                         new ServiceDescriptor(database, stateFile, published)));
     }
 

@@ -2,18 +2,17 @@ package io.understudy.aaa.server;
 
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.LoginVerdict.Outcome;
-import io.understudy.aaa.packet.AddressRange;
-import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.policy.LoginTerms;
-import io.understudy.aaa.policy.SessionTimeout;
-import io.understudy.aaa.policy.TimeQuota;
+import io.understudy.aaa.policy.PoolType;
+import io.understudy.aaa.policy.Quota;
 import io.understudy.aaa.pool.PoolClient;
 import io.understudy.aaa.pool.PoolRepository;
 import io.understudy.aaa.pool.PoolRepository.Allocation;
 import io.understudy.aaa.query.OnDemandIndex;
 import io.understudy.aaa.query.TransactionQueue;
+import io.understudy.aaa.quota.QuotaTables;
+import io.understudy.aaa.quota.QuotaVerdicts;
 import io.understudy.aaa.quota.UsageRepository;
-import io.understudy.aaa.quota.UsageRepository.Balance;
 import io.understudy.aaa.store.RadiusTables;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.PartDatabase;
@@ -23,8 +22,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZonedDateTime;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,16 +29,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Applies time quotas and IP pools to accepted logins. Results come from another thread. Without
- * the database a quota lets the user in for a short time, and a pool gives no address.
+ * Applies quotas and IP pools to accepted logins. Results come from another thread. Without the
+ * database a pool gives no address, and {@link QuotaVerdicts#unchecked} decides on quotas.
  */
 final class TermsEnforcer implements Closeable {
     /** Devices retransmit after about three seconds. */
     static final Duration DEADLINE = Duration.ofSeconds(2);
 
     private static final System.Logger LOG = System.getLogger(TermsEnforcer.class.getName());
-    private static final Duration UNCHECKED_SESSION = Duration.ofMinutes(15);
-    private static final int FRAMED_IP_ADDRESS = 8;
 
     static final String POOL_UNAVAILABLE = "the database of the IP pool does not answer";
 
@@ -50,6 +45,7 @@ final class TermsEnforcer implements Closeable {
     private final PoolRepository pools;
     private final OnDemandIndex quotaIndex = UsageRepository.index();
     private final OnDemandIndex poolIndex = PoolRepository.index();
+    private final List<OnDemandIndex> prefixIndexes = PoolRepository.prefixIndexes();
     private final WritableCopy maintenance;
     private boolean tablesCreated;
     private boolean warned;
@@ -58,9 +54,9 @@ final class TermsEnforcer implements Closeable {
         quotaQueue =
                 new TransactionQueue(
                         "radius-quotas",
-                        RadiusTables.writable(place),
+                        QuotaTables.writable(place),
                         deadline,
-                        "time quotas are not checked");
+                        "quotas are not checked");
         poolQueue =
                 new TransactionQueue(
                         "radius-pools",
@@ -72,72 +68,87 @@ final class TermsEnforcer implements Closeable {
     }
 
     static boolean needsAddress(LoginVerdict verdict) {
-        return verdict.terms().pool().isPresent()
-                && verdict.answer().stream()
-                        .noneMatch(one -> one.vendor() == 0 && one.type() == FRAMED_IP_ADDRESS);
+        return !verdict.terms().pools().isEmpty() && !neededPools(verdict).isEmpty();
+    }
+
+    /** Returns the pools for whose attribute no reply row gives a fixed value. */
+    private static List<LoginTerms.Pool> neededPools(LoginVerdict verdict) {
+        return verdict.terms().pools().stream()
+                .filter(
+                        pool ->
+                                verdict.answer().stream()
+                                        .noneMatch(
+                                                one ->
+                                                        one.vendor() == 0
+                                                                && one.type()
+                                                                        == pool.type()
+                                                                                .reply()
+                                                                                .type()))
+                .toList();
     }
 
     /** Returns the verdict of a server with a policy file, which can apply neither. */
     static LoginVerdict withoutDatabase(LoginVerdict verdict) {
-        Optional<String> rule =
+        if (!needsAddress(verdict) && verdict.terms().quotas().isEmpty()) {
+            return verdict;
+        }
+        return verdict.turnedDown(
+                "quotas and IP pools need a database: configure one, or remove the rule",
                 needsAddress(verdict)
-                        ? verdict.terms().pool().map(LoginTerms.Pool::rule)
-                        : verdict.terms().quotas().stream().map(TimeQuota::rule).findFirst();
-        return rule.map(
-                        row ->
-                                verdict.turnedDown(
-                                        "time quotas and IP pools need a database: configure one, or remove the rule",
-                                        row))
-                .orElse(verdict);
+                        ? neededPools(verdict).get(0).rule()
+                        : verdict.terms().quotas().get(0).rule());
+    }
+
+    /** Has the index for usage built in the background. */
+    void requestQuotaIndex() {
+        quotaIndex.request();
     }
 
     CompletableFuture<LoginVerdict> checkQuotas(
             LoginVerdict verdict, String user, Predicate<String> isUser, ZonedDateTime now) {
         quotaIndex.request();
-        List<TimeQuota> quotas = verdict.terms().quotas();
+        List<Quota> quotas = verdict.terms().quotas();
         return quotaQueue
                 .submit(
                         connection ->
-                                UsageRepository.lowestBalance(
-                                        connection, user, isUser, quotas, now))
+                                UsageRepository.balances(connection, user, isUser, quotas, now))
                 .thenApply(
                         found ->
-                                found.map(balance -> limited(verdict, balance))
-                                        .orElseGet(() -> unchecked(verdict)));
-    }
-
-    private static LoginVerdict limited(LoginVerdict verdict, Balance balance) {
-        TimeQuota quota = balance.quota();
-        return balance.remaining().isZero()
-                ? verdict.turnedDown(
-                        "the time quota "
-                                + quota.period().attribute()
-                                + " of "
-                                + quota.limit().toSeconds()
-                                + " seconds is used up",
-                        quota.rule())
-                : verdict.withAnswer(SessionTimeout.limit(verdict.answer(), balance.remaining()));
-    }
-
-    private static LoginVerdict unchecked(LoginVerdict verdict) {
-        TimeQuota least =
-                Collections.min(verdict.terms().quotas(), Comparator.comparing(TimeQuota::limit));
-        return limited(
-                verdict.withNote("the time quota was not checked, as the database did not answer"),
-                new Balance(least, Collections.min(List.of(least.limit(), UNCHECKED_SESSION))));
+                                found.map(balances -> QuotaVerdicts.limited(verdict, balances, now))
+                                        .orElseGet(() -> QuotaVerdicts.unchecked(verdict)));
     }
 
     CompletableFuture<LoginVerdict> assignAddress(LoginVerdict verdict, PoolClient client) {
-        poolIndex.request();
-        LoginTerms.Pool pool = verdict.terms().pool().orElseThrow();
+        List<LoginTerms.Pool> needed = neededPools(verdict);
+        needed.forEach(
+                pool ->
+                        (pool.type() == PoolType.ADDRESS ? List.of(poolIndex) : prefixIndexes)
+                                .forEach(OnDemandIndex::request));
         LoginVerdict unknown =
-                new LoginVerdict(Outcome.UNKNOWN, POOL_UNAVAILABLE, pool.rule(), List.of());
+                new LoginVerdict(
+                        Outcome.UNKNOWN, POOL_UNAVAILABLE, needed.get(0).rule(), List.of());
         return poolQueue
-                .submit(connection -> pools.allocate(connection, pool.name(), client))
-                .thenApply(
-                        found ->
-                                found.map(allocation -> addressed(verdict, pool, allocation))
-                                        .orElse(unknown));
+                .submit(connection -> allocate(connection, verdict, needed, client))
+                .thenApply(found -> found.orElse(unknown));
+    }
+
+    private LoginVerdict allocate(
+            Connection connection,
+            LoginVerdict verdict,
+            List<LoginTerms.Pool> needed,
+            PoolClient client)
+            throws SQLException {
+        LoginVerdict result = verdict;
+        for (LoginTerms.Pool pool : needed) {
+            if (result.outcome() != Outcome.REFUSED) {
+                result =
+                        addressed(
+                                result,
+                                pool,
+                                pools.allocate(connection, pool, client.of(pool.type())));
+            }
+        }
+        return result;
     }
 
     private static LoginVerdict addressed(
@@ -147,17 +158,13 @@ final class TermsEnforcer implements Closeable {
         }
         return allocation
                 .address()
-                .map(
-                        address ->
-                                verdict.withUsual(
-                                        Attribute.of(
-                                                FRAMED_IP_ADDRESS, AddressRange.address(address))))
+                .map(address -> verdict.withUsual(pool.type().reply().with(address, 0)))
                 .orElseGet(
                         () ->
                                 verdict.turnedDown(
                                         "the IP pool "
                                                 + pool.name()
-                                                + " has no free address: add some to radippool",
+                                                + " has no free address: add a range to it",
                                         pool.rule()));
     }
 
@@ -172,6 +179,9 @@ final class TermsEnforcer implements Closeable {
             }
             quotaIndex.build(maintenance);
             poolIndex.build(maintenance);
+            for (OnDemandIndex index : prefixIndexes) {
+                index.build(maintenance);
+            }
         } catch (SQLException e) {
             LOG.log(
                     warned ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Brings the journal into the database. The position that has been reached is a row there, written
@@ -48,6 +49,7 @@ public final class Delivery {
     private final Realms realms;
     private final DatabaseStatus refusedRecords = DatabaseStatus.ofRequests(System::nanoTime);
 
+    private Consumer<SessionReport> listener = report -> {};
     private Connection connection;
     private JournalReader reader;
     private long reached;
@@ -60,6 +62,11 @@ public final class Delivery {
         this.copy = copy;
         this.node = node;
         this.clock = clock;
+    }
+
+    /** Passes on each report of a running session once it is committed. Call before delivering. */
+    public void reportTo(Consumer<SessionReport> reports) {
+        listener = reports;
     }
 
     /** Delivers all that is there; returns when there is no more, or the database fails. */
@@ -150,6 +157,9 @@ public final class Delivery {
         bring(batch.records(), new Tables(connection));
         move(batch.next());
         connection.commit();
+        for (byte[] record : batch.records()) {
+            AccountingRecord.read(record).flatMap(SessionReport::of).ifPresent(listener);
+        }
         journal.tidy(reached, clock.instant().minus(KEPT));
         return true;
     }

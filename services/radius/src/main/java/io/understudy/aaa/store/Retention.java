@@ -63,7 +63,7 @@ public final class Retention {
     private record StoredSession(long id, String user, Timestamp ended, boolean expired) {}
 
     /**
-     * @param policy tells whose sessions count toward a time quota; those are kept
+     * @param policy tells whose sessions count toward a quota; those are kept
      */
     public Retention(
             WritableCopy copy,

@@ -101,8 +101,15 @@ class RuleCasesTest {
             policy.slowPasswords(login[1]).forEach(one -> parts.add("slow"));
             ruling.terms()
                     .quotas()
-                    .forEach(one -> parts.add(one.period() + " " + one.limit().toSeconds()));
-            ruling.terms().pool().ifPresent(one -> parts.add("pool " + one.name()));
+                    .forEach(
+                            one ->
+                                    parts.add(
+                                            (one.type().isTime()
+                                                            ? one.type().period()
+                                                            : one.type().attribute())
+                                                    + " "
+                                                    + one.limit()));
+            ruling.terms().pools().forEach(one -> parts.add("pool " + one.name()));
             return String.join(", ", parts);
         }
 

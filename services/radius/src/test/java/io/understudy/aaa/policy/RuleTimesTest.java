@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -79,10 +78,10 @@ class RuleTimesTest {
         "TOTAL, 9003600, 1970-01-01T00:00:00Z, 9000000"
     })
     void aQuotaCountsFromItsResetAndContinuesIntoTheNextPeriod(
-            TimeQuota.Period period, String limit, Instant start, long remaining) {
+            QuotaType.Period period, String limit, Instant start, long remaining) {
         ZonedDateTime now = LocalDateTime.parse("2026-12-23T12:00").atZone(BERLIN);
-        TimeQuota quota = TimeQuota.parse(period, limit, "");
-        assertEquals(start, quota.start(now));
-        assertEquals(remaining, quota.remaining(Duration.ofHours(1), now).toSeconds());
+        Quota quota = Quota.parse(new QuotaType(QuotaType.Measure.TIME, period), limit, "");
+        assertEquals(start, period.start(now));
+        assertEquals(remaining, quota.remaining(3600, now));
     }
 }

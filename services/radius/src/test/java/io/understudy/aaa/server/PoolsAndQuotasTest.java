@@ -12,7 +12,9 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.LoginTerms;
-import io.understudy.aaa.policy.TimeQuota;
+import io.understudy.aaa.policy.PoolType;
+import io.understudy.aaa.policy.Quota;
+import io.understudy.aaa.policy.QuotaType;
 import io.understudy.aaa.pool.PoolClient;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.part.store.PartDatabase;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +106,38 @@ class PoolsAndQuotasTest {
         stopSessions("User-Request");
         assertEquals(FIRST, address(beta, "bob"));
         assertEquals(FULL, address(alpha, "ann"));
+    }
+
+    @Test
+    void aLoginGetsAnAddressAndTwoPrefixesThatStayTakenWhileItsSessionLasts() throws Exception {
+        postgres.query(
+                "INSERT INTO radippool (pool_name, framedipaddress, expiry_time) VALUES ('vpn', '2001:db8:0:100::/56', '2000-01-01'), ('vpn', '2001:db8:0:200::/56', '2000-01-02')");
+        LoginVerdict all = withPools(PoolType.values());
+        String given =
+                FIRST
+                        + ", Framed-IPv6-Prefix = 2001:db8:0:100:0:0:0:0/56, Delegated-IPv6-Prefix = 2001:db8:0:200:0:0:0:0/56";
+        assertEquals(given, shown(alpha.assignAddress(all, client("ann")).join()));
+        assertEquals(given, shown(beta.assignAddress(all, client("ann")).join()));
+
+        startSession("ann");
+        postgres.query(
+                "UPDATE radacct SET framedipv6prefix = '2001:db8:0:100::/56', delegatedipv6prefix = '2001:db8:0:200::/56'; DELETE FROM understudy_pool_lease; UPDATE radippool SET expiry_time = '2000-01-01'");
+        LoginVerdict delegated = withPools(PoolType.DELEGATED_PREFIX);
+        assertEquals(FULL, shown(beta.assignAddress(delegated, client("bob")).join()));
+        postgres.query("UPDATE radacct SET delegatedipv6prefix = NULL");
+        assertEquals(
+                "Delegated-IPv6-Prefix = 2001:db8:0:200:0:0:0:0/56",
+                shown(beta.assignAddress(delegated, client("bob")).join()));
+    }
+
+    private static LoginVerdict withPools(PoolType... types) {
+        return accepted(
+                new LoginTerms(
+                        List.of(),
+                        Optional.empty(),
+                        Stream.of(types)
+                                .map(type -> new LoginTerms.Pool(type, "vpn", ""))
+                                .toList()));
     }
 
     @Test
@@ -235,7 +270,7 @@ class PoolsAndQuotasTest {
                     new PartDatabase(
                             postgres.place().addresses(), "missing", "radius", "", "test"));
             assertEquals("UNKNOWN", address(server, "bob"));
-            assertEquals("Session-Timeout = 900", timeLeft(server, TimeQuota.Period.DAY, 7200));
+            assertEquals("Session-Timeout = 900", timeLeft(server, QuotaType.Period.DAY, 7200));
             place.set(postgres.place());
             assertEquals("Framed-IP-Address = 192.0.2.2", address(server, "bob"));
         }
@@ -298,7 +333,7 @@ class PoolsAndQuotasTest {
         "SINCE_FIRST_LOGIN, 50000, Session-Timeout = 3200"
     })
     void aQuotaCountsTheUsersSessionsWithinItsPeriod(
-            TimeQuota.Period period, int limit, String expected) throws Exception {
+            QuotaType.Period period, int limit, String expected) throws Exception {
         addSession("ann", "2026-12-22T23:00Z", 4200);
         addSession("ann@campus", "2026-12-23T09:00Z", 100);
         addSession("ann@elsewhere", "2026-12-01T09:00Z", 50);
@@ -353,7 +388,7 @@ class PoolsAndQuotasTest {
                             () ->
                                     postgres.query(
                                             "SELECT count(*) FROM pg_index WHERE indisvalid AND indexrelid::regclass::text"
-                                                    + " IN ('radacct_by_person', 'radacct_by_framed_address')"),
+                                                    + " IN ('radacct_by_person_and_end', 'radacct_by_framed_address')"),
                             "2"::equals);
         }
     }
@@ -408,11 +443,17 @@ class PoolsAndQuotasTest {
         return shown(server.assignAddress(withPool("vpn"), client(user)).join());
     }
 
-    private static String timeLeft(TermsEnforcer server, TimeQuota.Period period, int limit) {
+    private static String timeLeft(TermsEnforcer server, QuotaType.Period period, int limit) {
         LoginTerms terms =
                 new LoginTerms(
-                        List.of(new TimeQuota(period, Duration.ofSeconds(limit), "")),
-                        Optional.empty());
+                        List.of(
+                                new Quota(
+                                        new QuotaType(QuotaType.Measure.TIME, period),
+                                        limit,
+                                        Optional.empty(),
+                                        "")),
+                        Optional.empty(),
+                        List.of());
         return shown(
                 server.checkQuotas(
                                 accepted(terms),
@@ -427,7 +468,11 @@ class PoolsAndQuotasTest {
     }
 
     private static LoginVerdict withPool(String pool) {
-        return accepted(new LoginTerms(List.of(), Optional.of(new LoginTerms.Pool(pool, ""))));
+        return accepted(
+                new LoginTerms(
+                        List.of(),
+                        Optional.empty(),
+                        List.of(new LoginTerms.Pool(PoolType.ADDRESS, pool, ""))));
     }
 
     private static LoginVerdict accepted(LoginTerms terms) {

@@ -175,7 +175,7 @@ class FreeRadiusComparisonTest {
                 LoginVerdict verdict = ImportedSite.ask(policy, request);
                 String terms =
                         verdict.terms().quotas().stream()
-                                        .map(quota -> " quota=" + quota.limit().toSeconds())
+                                        .map(quota -> " quota=" + quota.limit())
                                         .collect(Collectors.joining())
                                 + verdict.limit()
                                         .map(limit -> " sessions=" + limit.most())

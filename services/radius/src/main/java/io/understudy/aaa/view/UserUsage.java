@@ -1,0 +1,18 @@
+package io.understudy.aaa.view;
+
+import java.util.List;
+
+/**
+ * A user's quotas, and the usage since the first of the month.
+ *
+ * @param access what the quotas allow: {@code FULL}, {@code THROTTLED} or {@code NONE}
+ * @param monthInput bytes from the user
+ * @param monthOutput bytes to the user
+ */
+public record UserUsage(
+        String user,
+        String access,
+        List<QuotaUsage> quotas,
+        long monthSeconds,
+        long monthInput,
+        long monthOutput) {}
