@@ -61,14 +61,15 @@ final class CheckConverter {
         return rows;
     }
 
-    private void convert(SourceRule item) {
+    private void convert(SourceRule written) {
+        SourceRule item = configuration.asQuota(written);
         Optional<String> problem = support.checkProblem(item.attribute(), item.op(), item.value());
         if (item.syntax() == Syntax.PROGRAM) {
             block(item, "program");
         } else if (item.syntax() == Syntax.TABLE && ESCAPE.matcher(item.value()).find()) {
             block(item, "escape");
-        } else if (configuration.enforces(item.attribute())) {
-            block(item, "enforced");
+        } else if (configuration.enforces(written.attribute())) {
+            block(written, "enforced");
         } else if (problem.isPresent()) {
             unsupported(item, problem.get());
         } else if (item.is("Auth-Type")) {

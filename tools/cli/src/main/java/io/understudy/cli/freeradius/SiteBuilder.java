@@ -3,6 +3,7 @@ package io.understudy.cli.freeradius;
 import io.understudy.aaa.migration.MigrationTable;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.policy.HostName;
+import io.understudy.aaa.policy.QuotaType;
 import io.understudy.aaa.policy.RuleSupport;
 import io.understudy.aaa.policy.UserTable;
 import io.understudy.cli.Console;
@@ -229,12 +230,9 @@ final class SiteBuilder {
     private void storeChecks(
             MigrationTable table, String owner, String source, List<SourceRule> rows) {
         for (SourceRule row : rows.isEmpty() ? List.of(SourceRule.placeholder(source)) : rows) {
-            periodicQuotas |=
-                    row.is("Max-Daily-Session")
-                            || row.is("Max-Weekly-Session")
-                            || row.is("Max-Monthly-Session");
-            totalQuotas |=
-                    row.is("Max-All-Session") || row.is("Expire-After") || row.is("Access-Period");
+            Optional<QuotaType> quota = QuotaType.named(row.attribute());
+            periodicQuotas |= quota.filter(type -> type.period().resets()).isPresent();
+            totalQuotas |= quota.filter(type -> !type.period().resets()).isPresent();
             if (!store(table, owner, row)) {
                 store(table, owner, SourceRule.blocking(row.source(), row.attribute()));
             }

@@ -5,7 +5,6 @@ import io.understudy.cli.Console;
 import io.understudy.cli.freeradius.Findings.Effect;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,18 +45,8 @@ final class SiteConfiguration {
                     "read_groups", Set.of("", "yes"),
                     "read_profiles", Set.of("", "yes"));
 
-    /** The counters that the server has, with their periods. */
-    private static final Map<String, String> COUNTERS =
-            Map.of(
-                    "max-daily-session", "daily",
-                    "max-weekly-session", "weekly",
-                    "max-monthly-session", "monthly",
-                    "max-all-session", "never",
-                    "expire-after", "never",
-                    "access-period", "never");
-
     private final Optional<VirtualServers> servers;
-    private final Set<String> counted = new HashSet<>();
+    private final SqlCounters counters = new SqlCounters();
     private final List<UsersEntry> huntgroups = new ArrayList<>();
     private final List<String> localRealms = new ArrayList<>();
     private Optional<ConfigNode> defaultProfile = Optional.empty();
@@ -78,7 +67,7 @@ final class SiteConfiguration {
         ConfigNode root = ConfigNode.read(console, directory);
         VirtualServers servers = new VirtualServers(root, findings);
         SiteConfiguration site = new SiteConfiguration(Optional.of(servers));
-        servers.called("sqlcounter").forEach(counter -> site.readCounter(counter, findings));
+        site.counters.read(servers.called("sqlcounter"), findings);
         servers.called("preprocess")
                 .forEach(module -> site.readPreprocess(module, console, findings));
         root.sections("realm").forEach(realm -> site.readRealm(realm, findings));
@@ -115,26 +104,6 @@ final class SiteConfiguration {
                         called.get(1).name(),
                         "unlang-decides");
             }
-        }
-    }
-
-    private void readCounter(ConfigNode counter, Findings findings) {
-        String attribute = counter.get("check_name").toLowerCase(Locale.ROOT);
-        String query = counter.get("query").toLowerCase(Locale.ROOT);
-        boolean online = attribute.startsWith("max-");
-        boolean standard =
-                counter.get("reset").equals(COUNTERS.get(attribute))
-                        && counter.get("reset_day").matches("1?")
-                        && counter.get("key").matches("&?(Stripped-)?User-Name")
-                        && query.contains(online ? "acctsessiontime" : "acctstarttime")
-                        && !query.matches(".*(octets|count\\().*");
-        if (!standard) {
-            counted.add(attribute);
-            findings.add(
-                    Effect.NOTE,
-                    counter.source(),
-                    counter.name() + " (" + counter.get("check_name") + ")",
-                    "counter");
         }
     }
 
@@ -197,10 +166,15 @@ final class SiteConfiguration {
 
     /** Returns whether a counter or unlang that is not carried over reads a check attribute. */
     boolean enforces(String attribute) {
-        return counted.contains(attribute.toLowerCase(Locale.ROOT))
+        return counters.blocks(attribute)
                 || (!attribute.matches("(?i).*-Password|Auth-Type")
                         && !RuleSupport.isControl(attribute)
                         && servers.filter(all -> all.reads(attribute)).isPresent());
+    }
+
+    /** Returns a check item of one of the site's counters as a quota, and any other as it is. */
+    SourceRule asQuota(SourceRule item) {
+        return counters.asQuota(item);
     }
 
     /** Returns whether FreeRADIUS is known not to answer the clients of the table nas. */

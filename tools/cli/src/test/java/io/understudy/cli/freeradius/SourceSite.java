@@ -121,6 +121,7 @@ final class SourceSite implements AutoCloseable {
             String owner = table.contains("group") ? "groupname" : "username";
             sql.append(table(table, owner + " text, attribute text, op text, value text", 4));
         }
+        after("rows").forEach(line -> sql.append(line).append('\n'));
         return sql + table("radusergroup", "username text, groupname text, priority integer", 3);
     }
 
