@@ -1,10 +1,13 @@
 // Why somebody was refused, in the reader's language.
 
-import { has, minute, t } from "../page/text.js";
+import { bytes, has, minute, t } from "../page/text.js";
 
 function filled(kind, reason, values) {
   const key = `aaa.${kind}-${reason.code}`;
   const told = Object.fromEntries(Object.entries(reason.values).map(([name, value]) => [name, name === "at" ? minute(value) : value]));
+  if (reason.code === "VOLUME_QUOTA") {
+    told.found = bytes(Number(told.found));
+  }
   return has(key) ? t(key, { ...told, ...values }) : t(`aaa.${kind}-OTHER`, { text: reason.text, ...values });
 }
 

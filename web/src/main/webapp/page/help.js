@@ -9,7 +9,9 @@ import { t } from "./text.js";
 const SECTIONS = {
   "aaa/devices": "radius.html#in-the-console",
   "aaa/logins": "radius.html#troubleshoot-a-rejected-login",
+  "aaa/quotas": "radius-pools.html#in-the-console",
   "aaa/users": "radius.html#in-the-console",
+  "aaa/vouchers": "radius-vouchers.html#create-a-batch",
   "about": "console.html#help",
   "alarms": "alarms.html#alarms",
   "audit": "people.html#audit-log",

@@ -25,6 +25,8 @@ export const GROUPS = [
   { title: "nav.aaa", icon: "M8 1.5l5.5 2v4c0 3.5-2.5 6-5.5 7c-3-1-5.5-3.5-5.5-7v-4zM5.5 8l2 2l3-4", places: [
     { page: "aaa/logins", title: "aaa.logins", needs: "aaa.read", part: "aaa" },
     { page: "aaa/users", title: "aaa.users", needs: "aaa.read", part: "aaa" },
+    { page: "aaa/quotas", title: "quota.page", needs: "aaa.read", part: "aaa" },
+    { page: "aaa/vouchers", title: "voucher.page", needs: "aaa.read", part: "aaa" },
     { page: "aaa/devices", title: "aaa.devices", needs: "aaa.read", part: "aaa" },
   ] },
   { title: "nav.devices", icon: "M6 1.5h4v4h-4zM1.5 10.5h4v4h-4zM10.5 10.5h4v4h-4zM8 5.5v2.5M3.5 10.5v-2.5h9v2.5", places: [

@@ -7,5 +7,7 @@
   <entity class="io.understudy.ejb.aaa.user.UserProfile"/>
   <entity class="io.understudy.ejb.aaa.group.GroupCheck"/>
   <entity class="io.understudy.ejb.aaa.group.GroupReply"/>
+  <entity class="io.understudy.ejb.aaa.voucher.VoucherBatchEntity"/>
+  <entity class="io.understudy.ejb.aaa.voucher.VoucherEntity"/>
   <entity class="io.understudy.ejb.aaa.nas.Nas"/>
 </entity-mappings>

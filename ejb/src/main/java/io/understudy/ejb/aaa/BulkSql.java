@@ -31,9 +31,13 @@ public final class BulkSql {
             Connection connection,
             String sql,
             BoundSql.RowReader<T> reader,
-            ChunkConsumer<T> consumer)
+            ChunkConsumer<T> consumer,
+            String... values)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setString(i + 1, values[i]);
+            }
             statement.setFetchSize(CHUNK_SIZE);
             try (ResultSet rows = statement.executeQuery()) {
                 List<T> chunk = new ArrayList<>();

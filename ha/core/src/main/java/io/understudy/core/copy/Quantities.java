@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** Sizes, rates and times in symbols that every language reads. */
-final class Quantities {
+public final class Quantities {
 
     private static final String[] SIZES = {"B", "kB", "MB", "GB", "TB", "PB"};
 
     private Quantities() {}
 
     /** Returns a size with one decimal from 1 kB on, in powers of ten. */
-    static String bytes(long bytes) {
+    public static String bytes(long bytes) {
         double value = bytes;
         int unit = 0;
         while (value >= 1000 && unit + 1 < SIZES.length) {

@@ -42,6 +42,21 @@ public final class AaaCommands extends CommandGroup {
         aaa.addSubcommand(
                 "groups", CommandGroup.of(new RadiusGroupCommands(console), "list", "show", "set"));
         aaa.addSubcommand(
+                "quotas", CommandGroup.of(new QuotaCommands(console), "list", "show", "set"));
+        aaa.addSubcommand(
+                "pools",
+                CommandGroup.of(new PoolCommands(console), "list", "leases", "add", "remove"));
+        aaa.addSubcommand(
+                "vouchers",
+                CommandGroup.of(
+                        new VoucherCommands(console),
+                        "list",
+                        "create",
+                        "show",
+                        "export",
+                        "revoke",
+                        "remove"));
+        aaa.addSubcommand(
                 "clients",
                 CommandGroup.of(
                         new RadiusClientCommands(console),

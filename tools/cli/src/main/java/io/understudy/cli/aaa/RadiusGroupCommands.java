@@ -73,7 +73,7 @@ final class RadiusGroupCommands extends CommandGroup {
     }
 
     /** Returns an empty object if there is no such group. */
-    private static ObjectNode find(JsonNode groups, String name) {
+    static ObjectNode find(JsonNode groups, String name) {
         for (JsonNode group : groups) {
             if (group.path("name").asText().equals(name)) {
                 return group.deepCopy();

@@ -1,0 +1,70 @@
+// IP pools with their use, and the forms that change them.
+
+import { closeButton, openDialog } from "../page/dialog.js";
+import { h } from "../page/dom.js";
+import { field, form, query, send } from "../page/form.js";
+import { actions, button, card, deeds, get, small, table } from "../page/listing.js";
+import { may } from "../page/me.js";
+import { sortable } from "../page/sorting.js";
+import { number, t } from "../page/text.js";
+import { valueOf } from "./limits.js";
+
+/**
+ * @typedef {{name: string, ranges: string[], size: number, inUse: number, reserved: number}} Pool
+ * @typedef {{address: string, state: string, user: string}} Lease
+ */
+
+/** @param {Pool} pool */
+function use({ name, size, inUse, reserved }) {
+  return h("div", {}, h("progress", { max: size, value: inUse + reserved, "aria-label": name }),
+    small(t("pool.counts", { used: number(inUse), reserved: number(reserved), free: number(size - inUse - reserved) })));
+}
+
+/** @param {Pool[]} pools */
+export function poolsCard(pools) {
+  const change = may("aaa.devices.change");
+  return card("pool.title",
+    sortable(table(pools, "pool.none",
+      ["aaa.name", (/** @type {Pool} */ one) => one.name],
+      ["pool.ranges", (/** @type {Pool} */ one) => h("div", { class: "mono" }, one.ranges.map((range) => h("div", {}, range)))],
+      ["pool.use", use],
+      ["aaa.do", (/** @type {Pool} */ one) => deeds(button("pool.leases", "leases", one.name),
+        change && [button("pool.add-range", "add-range", one.name), button("pool.remove", "remove-range", one.name)])])),
+    actions(change && button("pool.add", "add-range")));
+}
+
+/** @param {string} name */
+export async function showLeases(name) {
+  /** @type {Lease[]} */
+  const leases = await get("aaa/pools/leases", { name });
+  openDialog([h("h2", {}, t("pool.leases-of", { name })), leases.length === 1000 && small(t("pool.first-leases")),
+    table(leases, "pool.no-leases", ["pool.address", (/** @type {Lease} */ one) => one.address], ["quota.user", (/** @type {Lease} */ one) => one.user],
+      ["quota.state", (/** @type {Lease} */ one) => t(`pool.${one.state}`)]), closeButton()], () => {});
+}
+
+/**
+ * @param {string} name empty for a new pool
+ * @param {() => unknown} done
+ */
+export function addRange(name, done) {
+  form(name ? t("pool.add-to", { name }) : t("pool.add"), [h("div", { class: "form" },
+    !name && field("ask-name", "aaa.name", { required: true, maxlength: 200 }),
+    field("ask-range", "pool.range", { required: true, maxlength: 100 }, "pool.range-hint"),
+    field("ask-length", "pool.length", { type: "number", min: 1, max: 127 }, "pool.length-hint"))],
+  t("aaa.save"), async () => {
+    await send("POST", "aaa/pools", { name: name || valueOf("ask-name"), range: valueOf("ask-range"), prefixLength: Number(valueOf("ask-length")) || null });
+    await done();
+  }, name ? "ask-range" : "ask-name");
+}
+
+/**
+ * @param {string} name
+ * @param {() => unknown} done
+ */
+export function removeRange(name, done) {
+  form(t("pool.remove-from", { name }), [h("div", { class: "form" }, field("ask-range", "pool.range", { maxlength: 100 }, "pool.remove-hint"))],
+    t("aaa.remove"), async () => {
+      await send("DELETE", query("aaa/pools", { name, range: valueOf("ask-range") }));
+      await done();
+    }, "ask-range");
+}
