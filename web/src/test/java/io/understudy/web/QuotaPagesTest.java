@@ -23,6 +23,10 @@ class QuotaPagesTest {
         try (RadiusFixture radius = new RadiusFixture(data.resolve("run"))) {
             radius.startDaemon();
             try (OpenConsole console = OpenConsole.in(data)) {
+                // On a busy host the persistence unit takes longer to start than a page waits.
+                await().atMost(Duration.ofMinutes(2))
+                        .ignoreExceptions()
+                        .until(() -> console.server().get("/aaa/pools").statusCode() == 200);
                 createAndPrint(console.browser());
                 radius.query(
                         """
