@@ -133,16 +133,16 @@ class DemoIT {
         for (String active : Layout.NODES) {
             String standby = Layout.NODES.get(1 - Layout.NODES.indexOf(active));
             curl("-d", "row", tickets);
-            killLauncherAndServer(active);
+            demo.killLauncherAndServer(active);
             awaitOutput("demo is active on " + standby, standby, "status");
             awaitOutput(active + " can take over", standby, "status");
         }
 
-        Path share = data(Layout.ALPHA).resolveSibling("share");
+        Path share = demo.data(Layout.ALPHA).resolveSibling("share");
         Files.move(share, share.resolveSibling("unmounted"));
         // The demo does not restart a node that has this marker.
-        Files.createFile(data(Layout.ALPHA).resolve("run/stopped"));
-        killLauncherAndServer(Layout.ALPHA);
+        Files.createFile(demo.data(Layout.ALPHA).resolve("run/stopped"));
+        demo.killLauncherAndServer(Layout.ALPHA);
         awaitOutput("--peer-is-off", Layout.BETA, "status");
         String session =
                 curl(
@@ -151,7 +151,7 @@ class DemoIT {
                         "-d",
                         "{\"name\": \"ann\", \"password\": \"" + PASSWORD + "\"}",
                         "--cacert",
-                        data(Layout.BETA) + "/access/authority.pem",
+                        demo.data(Layout.BETA) + "/access/authority.pem",
                         "https://127.77.0.2:22085/api/v1/session");
         assertTrue(session.startsWith("{"), session);
         String ordered =
@@ -164,28 +164,11 @@ class DemoIT {
         demo.stopAndCheck();
     }
 
-    /** Without its launcher a node cannot give its vote, so the arbiter must decide. */
-    private void killLauncherAndServer(String node) throws IOException {
-        List<String> registry = Files.readAllLines(data(node).resolve("run/processes"));
-        long server = Long.parseLong(registry.get(1).split(" ")[0]);
-        ProcessHandle launcher =
-                ProcessHandle.of(server).flatMap(ProcessHandle::parent).orElseThrow();
-        assertTrue(Host.processesOf(data(node).getParent()).containsKey(launcher.pid()));
-        Host.signal("KILL", launcher.pid(), server);
-    }
-
-    private Path data(String node) {
-        return Path.of(demo.await(node + "  http\\S+  (\\S+)/token"));
-    }
-
-    private String url(String node) {
-        return demo.await(node + "  (http\\S+)/ ");
-    }
-
     private List<String> command(String node, String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         command.add(0, BuiltDistribution.find().launcher().toString());
-        command.addAll(List.of("--url", url(node), "--token-file", data(node) + "/token"));
+        command.addAll(
+                List.of("--url", demo.url(node), "--token-file", demo.data(node) + "/token"));
         return command;
     }
 

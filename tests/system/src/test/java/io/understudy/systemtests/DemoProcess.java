@@ -71,6 +71,26 @@ final class DemoProcess implements AutoCloseable {
         }
     }
 
+    /** Kills a node. Without its launcher it cannot give its vote, so the arbiter must decide. */
+    void killLauncherAndServer(String node) throws IOException {
+        List<String> registry = Files.readAllLines(data(node).resolve("run/processes"));
+        long server = Long.parseLong(registry.get(1).split(" ")[0]);
+        ProcessHandle launcher =
+                ProcessHandle.of(server).flatMap(ProcessHandle::parent).orElseThrow();
+        assertTrue(Host.processesOf(data(node).getParent()).containsKey(launcher.pid()));
+        Host.signal("KILL", launcher.pid(), server);
+    }
+
+    /** Returns the data directory of a node. */
+    Path data(String node) {
+        return Path.of(await(node + "  http\\S+  (\\S+)/token"));
+    }
+
+    /** Returns the URL of a node, without the last slash. */
+    String url(String node) {
+        return await(node + "  (http\\S+)/ ");
+    }
+
     /** Stops it as Ctrl-C does, and checks that no process and no file is left. */
     void stopAndCheck() throws IOException, InterruptedException {
         process.destroy();
