@@ -376,6 +376,106 @@ paths:
                 $ref: "#/components/schemas/PastImport"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/limits/group:
+    put:
+      tags:
+      - "aaa"
+      operationId: "quotaUpdateGroupLimits"
+      summary: "Set the quotas and pools of a new or existing group"
+      description: "Omitted fields are cleared. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusLimitsRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/limits/groups:
+    get:
+      tags:
+      - "aaa"
+      operationId: "quotaListGroupLimits"
+      summary: "List the quotas and pools of all groups"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/limits/user:
+    get:
+      tags:
+      - "aaa"
+      operationId: "quotaGetUserLimits"
+      summary: "Get a user's own quotas and pools"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "aaa"
+      operationId: "quotaUpdateUserLimits"
+      summary: "Set a user's own quotas and pools"
+      description: "Omitted fields are cleared. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusLimitsRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/logins:
     get:
       tags:
@@ -446,6 +546,98 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/MigrationReport"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/pools:
+    get:
+      tags:
+      - "aaa"
+      operationId: "ipPoolListPools"
+      summary: "List IP pools with their use"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/IpPool"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "ipPoolAddRange"
+      summary: "Add a range to a new or existing IP pool"
+      x-permission: "aaa.devices.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PoolRangeRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IpPool"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "ipPoolRemoveRange"
+      summary: "Remove a range from an IP pool, or the whole pool"
+      description: "Returns what is left of it. Open sessions keep their addresses."
+      x-permission: "aaa.devices.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the pool"
+        required: true
+        schema:
+          type: "string"
+      - name: "range"
+        in: "query"
+        description: "The range; without it, the whole pool"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IpPool"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/pools/leases:
+    get:
+      tags:
+      - "aaa"
+      operationId: "ipPoolListLeases"
+      summary: "List the first 1,000 taken addresses of an IP pool"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the pool"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/PoolLease"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/sessions:
@@ -577,6 +769,29 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TrialOutcome"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/usage:
+    get:
+      tags:
+      - "aaa"
+      operationId: "quotaGetUsage"
+      summary: "Get the quotas that apply to a user, and their use"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UserUsage"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/user:
@@ -797,6 +1012,190 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/NetworkUser"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches:
+    get:
+      tags:
+      - "aaa"
+      operationId: "voucherListBatches"
+      summary: "List voucher batches, newest first"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/VoucherBatch"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "voucherCreateBatch"
+      summary: "Create up to 1,000 vouchers from a plan"
+      x-permission: "aaa.users.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/VoucherBatchRequest"
+      responses:
+        "201":
+          description: "Created"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatch"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}:
+    get:
+      tags:
+      - "aaa"
+      operationId: "voucherGetBatch"
+      summary: "Get a batch with the use of each voucher, without codes"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatchDetails"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "voucherDeleteBatch"
+      summary: "Delete a batch with its users, and disconnect their sessions"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatch"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/codes:
+    get:
+      tags:
+      - "aaa"
+      operationId: "voucherExportCodes"
+      summary: "Export the unused vouchers of a batch with their codes as CSV"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            text/csv:
+              schema:
+                type: "string"
+                format: "binary"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/printouts:
+    post:
+      tags:
+      - "aaa"
+      operationId: "voucherPrintCodes"
+      summary: "Get the unused vouchers of a batch with their codes, for printing"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/VoucherCard"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/vouchers:
+    delete:
+      tags:
+      - "aaa"
+      operationId: "voucherRevokeBatch"
+      summary: "Revoke all vouchers of a batch, and disconnect their sessions"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatchDetails"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/vouchers/{name}:
+    delete:
+      tags:
+      - "aaa"
+      operationId: "revokeVoucher"
+      summary: "Revoke a voucher, and disconnect its sessions"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatchDetails"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/why:
@@ -10378,6 +10777,32 @@ components:
           - "null"
       required:
       - "leftMillis"
+    IpPool:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        ranges:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        size:
+          type: "integer"
+          format: "int64"
+        inUse:
+          type: "integer"
+          format: "int64"
+        reserved:
+          type: "integer"
+          format: "int64"
+      required:
+      - "size"
+      - "inUse"
+      - "reserved"
     IssuedLicence:
       type: "object"
       properties:
@@ -11908,6 +12333,37 @@ components:
           - "null"
           items: {}
           description: "The arguments of the message: each a text, or a Phrase"
+    PoolLease:
+      type: "object"
+      properties:
+        address:
+          type:
+          - "string"
+          - "null"
+        state:
+          type:
+          - "string"
+          - "null"
+        user:
+          type:
+          - "string"
+          - "null"
+    PoolRangeRequest:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        range:
+          type:
+          - "string"
+          - "null"
+        prefixLength:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
     PreflightCheck:
       type: "object"
       properties:
@@ -12346,6 +12802,111 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/RoleNames"
+    QuotaSetting:
+      type: "object"
+      properties:
+        attribute:
+          type:
+          - "string"
+          - "null"
+        limit:
+          type:
+          - "string"
+          - "null"
+        reply:
+          type:
+          - "string"
+          - "null"
+    QuotaUsage:
+      type: "object"
+      properties:
+        attribute:
+          type:
+          - "string"
+          - "null"
+        measure:
+          type:
+          - "string"
+          - "null"
+        period:
+          type:
+          - "string"
+          - "null"
+        limit:
+          type: "integer"
+          format: "int64"
+        used:
+          type: "integer"
+          format: "int64"
+        resets:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "limit"
+      - "used"
+    RadiusLimits:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaSetting"
+        throttle:
+          type:
+          - "string"
+          - "null"
+        pool:
+          type:
+          - "string"
+          - "null"
+        framedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        delegatedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        version:
+          type:
+          - "string"
+          - "null"
+    RadiusLimitsRequest:
+      type: "object"
+      properties:
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaSetting"
+        throttle:
+          type:
+          - "string"
+          - "null"
+        pool:
+          type:
+          - "string"
+          - "null"
+        framedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        delegatedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        version:
+          type:
+          - "string"
+          - "null"
     Readiness:
       type: "object"
       properties:
@@ -13864,6 +14425,155 @@ components:
           - "null"
       required:
       - "total"
+    UserUsage:
+      type: "object"
+      properties:
+        user:
+          type:
+          - "string"
+          - "null"
+        access:
+          type:
+          - "string"
+          - "null"
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaUsage"
+        monthSeconds:
+          type: "integer"
+          format: "int64"
+        monthInput:
+          type: "integer"
+          format: "int64"
+        monthOutput:
+          type: "integer"
+          format: "int64"
+      required:
+      - "monthSeconds"
+      - "monthInput"
+      - "monthOutput"
+    Voucher:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        state:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/VoucherState"
+        firstUse:
+          type:
+          - "string"
+          - "null"
+        seconds:
+          type: "integer"
+          format: "int64"
+        bytes:
+          type: "integer"
+          format: "int64"
+      required:
+      - "seconds"
+      - "bytes"
+    VoucherBatch:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+        plan:
+          type:
+          - "string"
+          - "null"
+        title:
+          type:
+          - "string"
+          - "null"
+        count:
+          type: "integer"
+          format: "int32"
+        expires:
+          type:
+          - "string"
+          - "null"
+        created:
+          type:
+          - "string"
+          - "null"
+        creator:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "id"
+      - "count"
+    VoucherBatchDetails:
+      type: "object"
+      properties:
+        batch:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/VoucherBatch"
+        vouchers:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Voucher"
+    VoucherBatchRequest:
+      type: "object"
+      properties:
+        plan:
+          type:
+          - "string"
+          - "null"
+        count:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        title:
+          type:
+          - "string"
+          - "null"
+        expires:
+          type:
+          - "string"
+          - "null"
+    VoucherCard:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaSetting"
+        expires:
+          type:
+          - "string"
+          - "null"
+    VoucherState:
+      type: "string"
+      enum:
+      - "UNUSED"
+      - "ACTIVE"
+      - "USED_UP"
+      - "EXPIRED"
+      - "REVOKED"
+      - "DELETED"
     Wanted:
       type: "object"
       properties:
