@@ -37,6 +37,7 @@ public final class Messages {
                     "-databases",
                     "-presence",
                     "-radius",
+                    "-quotas",
                     "-hosts",
                     "-publish",
                     "-moves",
