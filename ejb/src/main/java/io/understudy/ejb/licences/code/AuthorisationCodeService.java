@@ -16,6 +16,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -68,7 +69,10 @@ public class AuthorisationCodeService {
                         .map(code -> new AuthorisationCodeEntity(code, parsed, creator, now))
                         .toList();
         codes.addAll(created);
-        return created.stream().map(AuthorisationCodeEntity::toView).toList();
+        return created.stream()
+                .map(AuthorisationCodeEntity::toView)
+                .sorted(Comparator.comparingLong(AuthorisationCode::id))
+                .toList();
     }
 
     /**
