@@ -7,6 +7,7 @@ import io.understudy.aaa.login.LoginVerdict.Outcome;
 import io.understudy.aaa.login.Logins;
 import io.understudy.aaa.login.ReplySize;
 import io.understudy.aaa.login.SlowHashes;
+import io.understudy.aaa.login.TotpLogins;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.MalformedPacketException;
@@ -15,6 +16,7 @@ import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.AttributeMask;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.totp.TotpVerifier;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
 import io.understudy.part.control.ServiceException;
@@ -36,8 +38,13 @@ final class LoginTester {
     private final Clock clock;
     private final String node;
 
-    LoginTester(SecureRandom random, Optional<DirectoryUsers> directory, Clock clock, String node) {
-        this.logins = new Logins(new SlowHashes(random), () -> "", directory);
+    LoginTester(
+            SecureRandom random,
+            Optional<DirectoryUsers> directory,
+            Optional<TotpVerifier> codes,
+            Clock clock,
+            String node) {
+        this.logins = new Logins(new SlowHashes(random), () -> "", directory, codes);
         this.requests = new RadiusRequests(random, SECRET);
         this.clock = clock;
         this.node = node;
@@ -65,6 +72,9 @@ final class LoginTester {
             LoginVerdict verdict =
                     ReplySize.checked(
                             logins.ask(request, device, policy, clock.instant()).join(), request);
+            if (verdict.why().equals(TotpLogins.UNAVAILABLE)) {
+                throw new ServiceException(ServiceException.Kind.PART_SILENT, "totp-no-database");
+            }
             if (verdict.outcome() == Outcome.UNKNOWN) {
                 throw new ServiceException(ServiceException.Kind.PART_SILENT, "aaa-no-directory");
             }

@@ -2,6 +2,7 @@ package io.understudy.aaa.control;
 
 import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.totp.TotpVerifier;
 import io.understudy.aaa.view.RadiusStatistics;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
@@ -48,11 +49,12 @@ public final class RadiusControl implements ControlRoutes {
             Supplier<Optional<Policy>> policy,
             Supplier<RadiusStatistics> statistics,
             Optional<DirectoryUsers> directory,
+            Optional<TotpVerifier> codes,
             Clock clock,
             String node) {
         this.policy = policy;
         this.statistics = statistics;
-        this.tester = new LoginTester(new SecureRandom(), directory, clock, node);
+        this.tester = new LoginTester(new SecureRandom(), directory, codes, clock, node);
     }
 
     @Override

@@ -16,6 +16,8 @@ public final class LoginReasons {
                     new Sentence("RIGHT", 6, "the password is right"),
                     new Sentence("OPEN", 6, "no password is asked for"),
                     new Sentence("CERTIFICATE", 6, "the certificate is right"),
+                    new Sentence("CODE_RIGHT", 6, TotpLogins.ACCEPTED),
+                    new Sentence("CODE_RECOVERY", 6, TotpLogins.RECOVERED),
                     new Sentence(
                             "LIMIT_UNCHECKED",
                             6,
@@ -40,6 +42,17 @@ public final class LoginReasons {
                             "EMPTY_GROUP", 4, "the group (?<name>.*) has no rules in the tables"),
                     new Sentence("OLD_PASSWORD", 5, AccountObstacle.OLD_PASSWORD.words()),
                     new Sentence("WRONG_PASSWORD", 5, "the password is wrong"),
+                    new Sentence("CODE_MISSING", 5, TotpLogins.MISSING),
+                    new Sentence("CODE_WRONG", 5, TotpLogins.WRONG),
+                    new Sentence("CODE_USED", 5, TotpLogins.USED),
+                    new Sentence("CODE_THROTTLED", 5, TotpLogins.THROTTLED),
+                    new Sentence("CODE_EXPIRED", 5, TotpLogins.EXPIRED),
+                    new Sentence("CODE_NO_TOKEN", 5, TotpLogins.NO_TOKEN),
+                    new Sentence("CODE_NO_DATABASE", 5, TotpLogins.NO_DATABASE),
+                    new Sentence(
+                            "CODE_METHOD",
+                            5,
+                            "the user needs a one-time code, which (?<method>.*) cannot carry"),
                     new Sentence("OTHER_SECRET", 2, "the password cannot be read: .*"),
                     new Sentence("NO_PASSWORD", 5, "the user has no password here"),
                     new Sentence(

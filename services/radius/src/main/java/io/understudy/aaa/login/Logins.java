@@ -10,6 +10,7 @@ import io.understudy.aaa.policy.KnownPassword;
 import io.understudy.aaa.policy.KnownPassword.Form;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.Ruling;
+import io.understudy.aaa.totp.TotpVerifier;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,20 +28,26 @@ public final class Logins {
     private final SlowHashes hashes;
     private final Optional<DirectoryUsers> directory;
     private final Supplier<String> noTunnels;
+    private final TotpLogins totp;
 
     /**
      * @param hashes remembers passwords that took long to check
      */
     public Logins(SlowHashes hashes) {
-        this(hashes, () -> "", Optional.empty());
+        this(hashes, () -> "", Optional.empty(), Optional.empty());
     }
 
     /**
      * @param noTunnels why methods like PEAP cannot be had here, and what to do
      * @param directory has the users whom the tables do not have, if the site has one
+     * @param codes verifies one-time codes; without it users who need one are refused
      */
     public Logins(
-            SlowHashes hashes, Supplier<String> noTunnels, Optional<DirectoryUsers> directory) {
+            SlowHashes hashes,
+            Supplier<String> noTunnels,
+            Optional<DirectoryUsers> directory,
+            Optional<TotpVerifier> codes) {
+        this.totp = new TotpLogins(codes, hashes);
         this.directory = directory;
         this.hashes = hashes;
         this.noTunnels = noTunnels;
@@ -64,7 +71,7 @@ public final class Logins {
 
     /**
      * Decides a request that is proven to come from the device: at once, or from another thread
-     * within four seconds if the directory is asked.
+     * within four seconds if the directory is asked or a one-time code is verified.
      */
     public CompletableFuture<LoginVerdict> ask(
             Packet request, Device device, Policy policy, Instant now) {
@@ -81,7 +88,50 @@ public final class Logins {
                 && shown(request, device).orElse(null) instanceof MsChap2 msChap) {
             return users.get().logInByMsChap(request, msChap, policy, now);
         }
-        return CompletableFuture.completedFuture(decide(request, device, policy, now));
+        LoginVerdict verdict = decide(request, device, policy, now);
+        Optional<TotpLogins.Login> enrolled = totpLogin(verdict, request, policy, now);
+        if (enrolled.isPresent()
+                && request.first(Attribute.EAP_MESSAGE).isEmpty()
+                && shown(request, device).orElse(null) instanceof PlainPassword plain) {
+            return totp.decideRadius(enrolled.get(), plain.password(), device);
+        }
+        return CompletableFuture.completedFuture(verdict);
+    }
+
+    /**
+     * Decides on a password that came by another protocol; the request says from where.
+     *
+     * @param code the response to the outcome {@link Outcome#CHALLENGED}
+     */
+    public CompletableFuture<LoginVerdict> ask(
+            Packet request, byte[] password, Optional<String> code, Policy policy, Instant now) {
+        LoginVerdict verdict =
+                judge(request, policy, now, Optional.of(new PlainPassword(password, hashes)));
+        return totpLogin(verdict, request, policy, now)
+                .map(
+                        login ->
+                                code.isPresent()
+                                        ? totp.decideBoth(login, password, code.get())
+                                        : totp.decide(login, password, ""))
+                .orElseGet(() -> CompletableFuture.completedFuture(verdict));
+    }
+
+    /** The tables alone refuse every user with a token. Returns such a login if only that did. */
+    private static Optional<TotpLogins.Login> totpLogin(
+            LoginVerdict verdict, Packet request, Policy policy, Instant now) {
+        if (verdict.outcome() != Outcome.REFUSED) {
+            return Optional.empty();
+        }
+        String name = request.text(Attribute.USER_NAME);
+        return policy.totpRequirement(name)
+                .map(
+                        requirement ->
+                                new TotpLogins.Login(
+                                        request,
+                                        requirement,
+                                        policy.ruleOn(name, request, now),
+                                        now))
+                .filter(login -> login.ruling().refusal().isEmpty());
     }
 
     /** Returns the verdict that follows from {@link DirectoryUsers#logIn}. */
@@ -118,11 +168,6 @@ public final class Logins {
         List<Attribute> answer = new ArrayList<>(verdict.answer());
         answer.add(eap.end(verdict.outcome() == Outcome.ACCEPTED));
         return verdict.withAnswer(answer);
-    }
-
-    /** Decides on a password that came by another protocol; the request says from where. */
-    public LoginVerdict decide(Packet request, byte[] password, Policy policy, Instant now) {
-        return judge(request, policy, now, Optional.of(new PlainPassword(password, hashes)));
     }
 
     /** Decides on a user whom a certificate has proven to be the one of the request. */
@@ -208,6 +253,16 @@ public final class Logins {
         LoginVerdict verdict =
                 ruling.refusal()
                         .map(r -> LoginVerdict.refused(r.why(), r.rule()).withAnswer(ruling.told()))
+                        .or(
+                                () ->
+                                        policy.totpRequirement(name)
+                                                .map(
+                                                        row ->
+                                                                TotpLogins.unsupported(
+                                                                        row,
+                                                                        shown.map(Shown::method)
+                                                                                .orElse(
+                                                                                        "this request"))))
                         .orElseGet(() -> judge(ruling, shown, MacLogin.candidate(request)));
         if (verdict.outcome() == Outcome.REFUSED && shown.isPresent()) {
             List<Attribute> answer = new ArrayList<>(shown.get().rejection());
@@ -226,7 +281,7 @@ public final class Logins {
                 "");
     }
 
-    private static LoginVerdict judge(
+    static LoginVerdict judge(
             Ruling ruling, Optional<? extends Shown> shown, Optional<MacLogin> mac) {
         LoginVerdict verdict = checkPassword(ruling, shown, mac.map(MacLogin::name));
         if (mac.isEmpty() || verdict.outcome() != Outcome.ACCEPTED) {

@@ -105,6 +105,11 @@ public final class Policy {
         return passwords;
     }
 
+    /** Returns the row that demands a one-time code of a user, if there is one. */
+    public Optional<TotpRequirement> totpRequirement(String name) {
+        return find(name).flatMap(TotpRequirement::of);
+    }
+
     /** Returns the groups of a user and of every profile that it may get. */
     private List<RuleSet> possibleGroups(Optional<UserRows> rows) {
         List<RuleSet> sets = new ArrayList<>(groups.named(groupsOf(rows)));

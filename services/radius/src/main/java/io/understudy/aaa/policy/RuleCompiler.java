@@ -50,6 +50,7 @@ final class RuleCompiler {
                     "login-time",
                     "pool-name",
                     "simultaneous-use",
+                    "totp-required",
                     "user-profile",
                     "users-file-entry");
 
@@ -346,6 +347,7 @@ final class RuleCompiler {
                     }
                     exactName = Optional.of(source);
                 }
+                case "totp-required" -> TotpRequirement.validate(group, value);
                 case "fall-through" -> {
                     // It has an effect in a reply row only.
                 }

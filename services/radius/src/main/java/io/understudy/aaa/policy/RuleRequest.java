@@ -36,8 +36,13 @@ public record RuleRequest(Packet packet, Realms realms, List<String> groups, Zon
         return new Packet(packet.code(), packet.identifier(), packet.bytes(), all);
     }
 
-    boolean isWithinEap() {
+    /** Returns whether a packet has the mark of {@link #withinEap}. */
+    public static boolean isWithinEap(Packet packet) {
         return packet.first(INTERNAL, WITHIN_EAP).isPresent();
+    }
+
+    boolean isWithinEap() {
+        return isWithinEap(packet);
     }
 
     /** Returns the source address if it is known and has this many bytes. */

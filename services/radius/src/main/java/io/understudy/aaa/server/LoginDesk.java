@@ -6,6 +6,7 @@ import io.understudy.aaa.eap.EapRequest;
 import io.understudy.aaa.eap.PasswordMethods;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.Logins;
+import io.understudy.aaa.login.TotpLogins;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
@@ -160,7 +161,8 @@ final class LoginDesk extends Desk {
             case CHALLENGED -> answer(call, Packet.ACCESS_CHALLENGE, verdict.answer());
             case UNKNOWN -> {
                 // Silence, so that the device asks the other server.
-                if (verdict.why().equals(TermsEnforcer.POOL_UNAVAILABLE)) {
+                if (verdict.why().equals(TermsEnforcer.POOL_UNAVAILABLE)
+                        || verdict.why().equals(TotpLogins.UNAVAILABLE)) {
                     call.request().exempt();
                 }
             }

@@ -39,6 +39,7 @@ import io.understudy.aaa.store.SecretEncryption;
 import io.understudy.aaa.store.TableMaintenance;
 import io.understudy.aaa.tacacs.TacacsDesk;
 import io.understudy.aaa.tacacs.TacacsServer;
+import io.understudy.aaa.totp.TotpVerifier;
 import io.understudy.aaa.traffic.ActivityRepository;
 import io.understudy.aaa.traffic.ClientTraffic;
 import io.understudy.aaa.traffic.FailureCause;
@@ -108,6 +109,7 @@ public final class RadiusServer implements MonitoredService {
     private Optional<SessionPlaces> places = Optional.empty();
     private Optional<TermsEnforcer> terms = Optional.empty();
     private Optional<DirectoryUsers> directory = Optional.empty();
+    private Optional<TotpVerifier> codes = Optional.empty();
     private volatile Optional<Policy> policy = Optional.empty();
     private String problem = "";
     private RadiusHealth health;
@@ -202,7 +204,8 @@ public final class RadiusServer implements MonitoredService {
                 new Logins(
                         new SlowHashes(random),
                         () -> withoutTunnels(settings, opened.get()),
-                        directory);
+                        directory,
+                        codes);
         LoginJudge judge =
                 new LoginJudge(
                         logins,
@@ -448,6 +451,9 @@ public final class RadiusServer implements MonitoredService {
         SessionPlaces given = new SessionPlaces(RadiusTables.writable(place), clock);
         open.push(given);
         places = Optional.of(given);
+        TotpVerifier verifier = new TotpVerifier(place, secrets, TermsEnforcer.DEADLINE);
+        open.push(verifier);
+        codes = Optional.of(verifier);
         TermsEnforcer enforcer =
                 new TermsEnforcer(place, settings.poolLease(), TermsEnforcer.DEADLINE);
         open.push(enforcer);
@@ -503,6 +509,7 @@ public final class RadiusServer implements MonitoredService {
                                 .or(follower::fault)
                                 .or(enforcer::fault)
                                 .or(given::fault)
+                                .or(verifier::fault)
                                 .or(orders::fault);
         if (settings.stateFile().isPresent()) {
             openControlPort(settings, usual, settings.stateFile().get(), retention);
@@ -542,7 +549,7 @@ public final class RadiusServer implements MonitoredService {
                         stateFile.resolveSibling(PART),
                         "radius-control",
                         new RadiusControl(
-                                () -> policy, statistics, directory, clock, settings.node()),
+                                () -> policy, statistics, directory, codes, clock, settings.node()),
                         new ServiceDescriptor(database, stateFile, published)));
     }
 

@@ -19,7 +19,7 @@ public enum SecretEncryption {
     OWN,
     /** Also the device secrets that other tools write. */
     ALL,
-    /** None: encrypted device secrets and passwords are decrypted. */
+    /** None: encrypted device secrets, passwords and TOTP secrets are decrypted. */
     NONE;
 
     private static final System.Logger LOG = System.getLogger(SecretEncryption.class.getName());
@@ -52,6 +52,7 @@ public enum SecretEncryption {
         if (this == NONE) {
             convert(connection, "nas", "secret", "secret" + SEALED, secrets::open);
             convert(connection, "radcheck", "value", "value" + SEALED, secrets::open);
+            convert(connection, "understudy_totp", "secret", "secret" + SEALED, secrets::open);
         } else {
             String rows = this == ALL ? PLAIN_DEVICES : PLAIN_DEVICES + OF_DEVICE_SERVICE;
             convert(connection, "nas", "secret", rows, text -> Optional.of(secrets.seal(text)));

@@ -11,10 +11,12 @@ import java.util.List;
  */
 record AdminVerdict(Kind kind, String why, String rule, List<String> told) {
 
-    /** The three answers. */
+    /** The answers. */
     enum Kind {
         YES,
         NO,
+        /** The password is right, and the user has a TOTP token. */
+        CODE_NEEDED,
         UNKNOWN
     }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -58,9 +59,15 @@ final class Administrators {
     /**
      * Decides a login.
      *
+     * @param code the one-time code, if it was asked for
      * @param level that the user wants to have afterwards
      */
-    AdminVerdict logIn(AdminCaller caller, InetAddress device, byte[] password, int level) {
+    AdminVerdict logIn(
+            AdminCaller caller,
+            InetAddress device,
+            byte[] password,
+            Optional<String> code,
+            int level) {
         Policy policy = policies.get().orElse(null);
         if (policy == null) {
             return nobodyKnown();
@@ -73,9 +80,9 @@ final class Administrators {
             return said.map(rights -> atLevel(Logins.byDirectory(said), rights, level))
                     .orElseGet(() -> AdminVerdict.unknown(DirectoryUsers.SILENT));
         }
-        Supplier<LoginVerdict> decision =
-                () -> logins.decide(request, password, policy, clock.instant());
-        Optional<LoginVerdict> decided =
+        Supplier<CompletableFuture<LoginVerdict>> decision =
+                () -> logins.ask(request, password, code, policy, clock.instant());
+        Optional<CompletableFuture<LoginVerdict>> decided =
                 logins.isSlow(caller.user(), password, policy)
                         ? inTurn(decision)
                         : Optional.of(decision.get());
@@ -83,10 +90,19 @@ final class Administrators {
             return AdminVerdict.unknown("more passwords wait here than can be checked in time");
         }
         return atLevel(
-                decided.get(), policy.ruleOn(caller.user(), request, clock.instant()), level);
+                decided.get().join(),
+                policy.ruleOn(caller.user(), request, clock.instant()),
+                level);
     }
 
     private static AdminVerdict atLevel(LoginVerdict verdict, Ruling ruling, int level) {
+        if (verdict.outcome() == LoginVerdict.Outcome.UNKNOWN) {
+            return AdminVerdict.unknown(verdict.why());
+        }
+        if (verdict.outcome() == LoginVerdict.Outcome.CHALLENGED) {
+            return new AdminVerdict(
+                    AdminVerdict.Kind.CODE_NEEDED, verdict.why(), verdict.rule(), List.of());
+        }
         if (verdict.outcome() != LoginVerdict.Outcome.ACCEPTED) {
             return AdminVerdict.no(verdict.why(), verdict.rule());
         }
@@ -103,8 +119,8 @@ final class Administrators {
     }
 
     /** Logins by RADIUS are checked in the same places: all together leave the host its breath. */
-    private Optional<LoginVerdict> inTurn(Supplier<LoginVerdict> decision) {
-        Future<LoginVerdict> decided;
+    private <T> Optional<T> inTurn(Supplier<T> decision) {
+        Future<T> decided;
         try {
             decided = slow.submit(decision::get);
         } catch (RejectedExecutionException e) {

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,11 +37,11 @@ final class TacacsConnection {
     private final TacacsDesk desk;
     private final PortMonitor monitor;
 
-    /** Logins that wait for a name or password. */
+    /** Logins that wait for a name, a password or a one-time code. */
     private final Map<Integer, Waiting> waiting = new LinkedHashMap<>();
 
     /** A login that waits for what a user types. */
-    private record Waiting(LoginStart start, int next) {}
+    private record Waiting(LoginStart start, int next, boolean forCode) {}
 
     TacacsConnection(Socket socket, Device device, TacacsDesk desk, PortMonitor monitor) {
         this.monitor = monitor;
@@ -132,7 +133,9 @@ final class TacacsConnection {
             return LoginReply.body(
                     LoginReply.FAIL, "This server takes logins by password only (ASCII or PAP).");
         }
-        return byQuestions ? ask(packet, start) : desk.logIn(start, device, address);
+        return byQuestions
+                ? ask(packet, start)
+                : desk.logIn(start, Optional.empty(), device, address);
     }
 
     private byte[] goOn(TacacsPacket packet, byte[] typed) throws MalformedPacketException {
@@ -147,14 +150,23 @@ final class TacacsConnection {
         if (start.caller().user().isEmpty()) {
             return ask(packet, start.with(new String(typed, StandardCharsets.UTF_8)));
         }
-        return desk.logIn(start.withPassword(typed), device, address);
+        if (login.forCode()) {
+            return desk.logIn(
+                    start, Optional.of(new String(typed, StandardCharsets.UTF_8)), device, address);
+        }
+        LoginStart withPassword = start.withPassword(typed);
+        byte[] answer = desk.logIn(withPassword, Optional.empty(), device, address);
+        if (answer[0] == LoginReply.GET_PASSWORD) {
+            waiting.put(packet.session(), new Waiting(withPassword, packet.sequence() + 2, true));
+        }
+        return answer;
     }
 
     private byte[] ask(TacacsPacket packet, LoginStart start) {
         if (waiting.size() >= MOST_LOGINS || packet.sequence() > 250) {
             return LoginReply.body(LoginReply.ERROR, "");
         }
-        waiting.put(packet.session(), new Waiting(start, packet.sequence() + 2));
+        waiting.put(packet.session(), new Waiting(start, packet.sequence() + 2, false));
         return start.caller().user().isEmpty()
                 ? LoginReply.body(LoginReply.GET_USER, "Username: ")
                 : LoginReply.body(LoginReply.GET_PASSWORD, "Password: ");

@@ -4,6 +4,7 @@ import io.understudy.aaa.journal.CommandRecord;
 import io.understudy.aaa.journal.Journal;
 import io.understudy.aaa.journal.LoginRecord;
 import io.understudy.aaa.login.Logins;
+import io.understudy.aaa.login.TotpLogins;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.part.secret.CommandMask;
@@ -49,12 +50,16 @@ public final class TacacsDesk {
         this.node = node;
     }
 
-    /** Returns the answer to a login with its password. */
-    byte[] logIn(LoginStart start, Device device, InetAddress address) {
+    /** Returns the answer to a login with its password, which may be the question for a code. */
+    byte[] logIn(LoginStart start, Optional<String> code, Device device, InetAddress address) {
         boolean more = start.service() == LoginStart.ENABLE;
         AdminVerdict verdict =
                 administrators.logIn(
-                        start.caller(), address, start.password(), more ? start.level() : 0);
+                        start.caller(), address, start.password(), code, more ? start.level() : 0);
+        if (verdict.kind() == AdminVerdict.Kind.CODE_NEEDED
+                && start.method() == LoginStart.BY_QUESTIONS) {
+            return LoginReply.body(LoginReply.GET_PASSWORD, TotpLogins.PROMPT);
+        }
         if (verdict.kind() != AdminVerdict.Kind.UNKNOWN) {
             record.accept(
                     new LoginRecord(
@@ -72,7 +77,7 @@ public final class TacacsDesk {
         }
         return switch (verdict.kind()) {
             case YES -> LoginReply.body(LoginReply.PASS, "");
-            case NO -> LoginReply.body(LoginReply.FAIL, "");
+            case NO, CODE_NEEDED -> LoginReply.body(LoginReply.FAIL, "");
             case UNKNOWN -> LoginReply.body(LoginReply.ERROR, verdict.why());
         };
     }
