@@ -9,6 +9,7 @@ import { cell, head, sign } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { ServerOrder, sortable } from "../page/sorting.js";
 import { minute, number, t } from "../page/text.js";
+import { openUserTotp } from "../totp/user.js";
 import { pathOf } from "./paths.js";
 import { openUser } from "./userform.js";
 
@@ -70,7 +71,7 @@ function users() {
       h("tbody", {}, model.users.map((one) => h("tr", {},
         cell("aaa.name", one.name, (one.note || one.host) && h("div", { class: "label" }, [one.note, one.host && t("aaa.guest-of", { host: one.host })].filter(Boolean).join(" · "))),
         cell("aaa.groups", one.groups.join(", ") || "–"), cell("aaa.state", state(one)), cell("aaa.policy", rules(one)),
-        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.name), button("aaa.remove", "remove", one.name))))))), order),
+        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.name), button("totp.button", "totp", one.name), button("aaa.remove", "remove", one.name))))))), order),
     h("p", { class: "actions" }, change && [button("aaa.add", "add", "", "main"), button("aaa.guest", "guest")],
       model.next && button("aaa.more", "more"), change && model.total > 0 && button("aaa.export", "export")));
 }
@@ -149,6 +150,7 @@ document.addEventListener("click", (event) => {
     change: () => openUser({ user: model.users.find((one) => one.name === name), done: again }),
     remove: () => remove(name), group: () => openGroup(name), more: () => act(() => read(model.next)),
     unverified: () => { model.unverified = !model.unverified; again(); },
+    totp: () => act(() => openUserTotp(name, again)),
     export: () => act(() => save("aaa/users", "users.csv")),
   })[what]?.();
 });

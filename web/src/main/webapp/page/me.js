@@ -1,6 +1,7 @@
 // Who is signed in: the name in the header, what they may do, and what is their own.
 
 import "./top.js";
+import { openOwnTotp } from "../totp/account.js";
 import { buttons, closeButton, openDialog } from "./dialog.js";
 import { Refusal, ask, begin, credentials, isSignedIn, signOut } from "./node.js";
 import { h } from "./dom.js";
@@ -78,7 +79,8 @@ function askPassword(problem) {
     field("ask-fresh", "who.fresh", "new-password"),
     h("p", {}, t("who.fresh-why")),
     problem && h("p", { class: "problem", role: "alert" }, problem),
-    h("p", {}, h("button", { type: "button", id: "out-everywhere", class: "quiet" }, t("who.out-everywhere"))),
+    h("p", { class: "deeds" }, h("button", { type: "button", id: "own-totp", class: "quiet" }, `${t("totp.title")}…`),
+      h("button", { type: "button", id: "out-everywhere", class: "quiet" }, t("who.out-everywhere"))),
     buttons(t("who.change"), true),
   ], async () => {
     try {
@@ -88,6 +90,7 @@ function askPassword(problem) {
     }
   });
   offerOut();
+  $("own-totp").addEventListener("click", openOwnTotp);
 }
 
 $("me").addEventListener("click", () => {

@@ -35,12 +35,13 @@ function accounts() {
   return h("section", { class: "card", "aria-label": t("people.title") },
     h("h2", {}, t("people.title")),
     model.accounts.length === 0 ? h("p", {}, t("people.none")) : sortable(h("table", {},
-      head("who.name", "people.role", "people.since", "people.here", "people.do"),
+      head("who.name", "people.role", "totp.title", "people.since", "people.here", "people.do"),
       h("tbody", {}, model.accounts.map((one) => h("tr", {},
-        cell("who.name", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("people.since", sortBy(one.since, day(one.since))),
+        cell("who.name", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("totp.title", t(one.totp ? "totp.on" : "totp.off")),
+        cell("people.since", sortBy(one.since, day(one.since))),
         // A day in itself, whatever the hour is where this is read.
         cell("people.here", one.here ? sortBy(one.here, day(`${one.here}T12:00:00`)) : "–"),
-        cell("people.do", button("people.change", "account", one.name))))))),
+        cell("people.do", h("div", { class: "deeds" }, button("people.change", "account", one.name), one.totp && button("totp.reset", "reset-totp", one.name)))))))),
     h("p", { class: "actions" }, button("people.add", "add", "", "main")));
 }
 
@@ -141,6 +142,11 @@ function change(account) {
       account.version), 15000)).then(() => undefined));
 }
 
+function resetTotp(name) {
+  dialog(t("totp.user-title", { name }), [h("p", {}, t("totp.account-reset-why"))], t("totp.reset"),
+    () => ask(`people/accounts/${encodeURIComponent(name)}/totp`, sent("DELETE"), 15000).then(() => undefined));
+}
+
 function addToken() {
   dialog(t("people.token-title"), [field("ask-name", "people.program", { required: true, maxlength: 256 }), roleField("viewer"),
     field("ask-days", "people.days", { type: "number", min: 1, max: 366, value: 90, required: true })], t("people.token-now"),
@@ -160,7 +166,7 @@ function removeToken(name) {
 document.addEventListener("click", (event) => {
   const { what, name } = event.target.closest("button[data-what]")?.dataset ?? {};
   const account = model.accounts.find((one) => one.name === name);
-  ({ add, account: () => account && change(account), token: addToken, untoken: () => removeToken(name),
+  ({ add, account: () => account && change(account), token: addToken, untoken: () => removeToken(name), "reset-totp": () => resetTotp(name),
     directory: () => changeDirectory(dialog, refused), provider: () => changeProvider(dialog, refused) })[what]?.();
 });
 

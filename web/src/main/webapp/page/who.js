@@ -20,6 +20,7 @@ document.querySelector("header").after(h("form", { id: "who", class: "card who",
   field("who-name", "user-label",
     { id: "user", autocomplete: "username", autocapitalize: "none", spellcheck: "false", maxlength: 256 }),
   field("who-password", "password-label", { id: "password", type: "password", autocomplete: "current-password" }),
+  field("who-code", "code-label", { id: "code", autocomplete: "one-time-code", autocapitalize: "none", spellcheck: "false", maxlength: 32 }),
   field("who-token", "who-label", { id: "token", type: "password", autocomplete: "off", spellcheck: "false", required: true }),
   h("p", { id: "who-problem", class: "problem", role: "alert" }),
   h("button", { id: "who-enter", type: "submit", class: "main" }),
@@ -32,6 +33,7 @@ const secure = location.protocol === "https:";
 
 let way = secure ? "name" : "token";
 let code = null;
+let needsCode = false;
 let entered = () => {};
 // What the provider is called, if people can sign in with one.
 let provider = null;
@@ -48,6 +50,8 @@ function shown() {
   $("who-name").hidden = !named;
   $("who-password").hidden = !named;
   $("who-token").hidden = named;
+  $("who-code").hidden = !needsCode || way !== "name";
+  $("code-label").textContent = t("totp.code-or-recovery");
   $("user").required = named;
   $("password").required = named;
   $("password").autocomplete = way === "first" ? "new-password" : "current-password";
@@ -131,6 +135,7 @@ function refused(failed) {
 function enteredBy() {
   way = secure ? "name" : "token";
   code = null;
+  needsCode = false;
   $("who").reset();
   entered();
 }
@@ -145,10 +150,20 @@ $("who").addEventListener("submit", async (event) => {
   $("who-enter").disabled = true;
   try {
     const who = { name: $("user").value, password: $("password").value };
-    await begin(way === "first" ? "session/link" : "session", way === "first" ? { ...who, code } : who);
+    await begin(way === "first" ? "session/link" : "session", way === "first" ? { ...who, code } : { ...who, code: $("code").value || undefined });
     enteredBy();
   } catch (failed) {
-    refused(failed);
+    const asked = failed instanceof Refusal && failed.problem.code === "CODE_NEEDED";
+    needsCode ||= asked;
+    if (asked) {
+      showWho();
+    } else {
+      refused(failed);
+    }
+    if (needsCode && failed.problem?.code !== "WRONG_PASSWORD") {
+      $("code").value = "";
+      $("code").focus();
+    }
   } finally {
     $("who-enter").disabled = false;
   }

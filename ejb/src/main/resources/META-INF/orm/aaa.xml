@@ -5,6 +5,7 @@
   <entity class="io.understudy.ejb.aaa.user.UserReply"/>
   <entity class="io.understudy.ejb.aaa.user.UserMembership"/>
   <entity class="io.understudy.ejb.aaa.user.UserProfile"/>
+  <entity class="io.understudy.ejb.aaa.totp.UserToken"/>
   <entity class="io.understudy.ejb.aaa.group.GroupCheck"/>
   <entity class="io.understudy.ejb.aaa.group.GroupReply"/>
   <entity class="io.understudy.ejb.aaa.nas.Nas"/>

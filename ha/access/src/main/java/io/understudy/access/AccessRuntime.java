@@ -66,7 +66,11 @@ public final class AccessRuntime implements AutoCloseable {
                         eventWriter(node, "ALARM"));
         services =
                 new AccessServices(
-                        identity.accounts(), identity.sessions(), identity.signInSettings(), audit);
+                        identity.accounts(),
+                        identity.sessions(),
+                        identity.secondFactors(),
+                        identity.signInSettings(),
+                        audit);
         CommonBeat.every(
                 scheduler,
                 AccountRegistryRepository.REPLICATION_INTERVAL,

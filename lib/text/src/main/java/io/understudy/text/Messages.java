@@ -35,6 +35,7 @@ public final class Messages {
                     "-files",
                     "-databases",
                     "-presence",
+                    "-totp",
                     "-radius",
                     "-hosts",
                     "-moves",

@@ -200,6 +200,16 @@ public class PeopleResource {
         return new Removed(name);
     }
 
+    /** Removes the TOTP token of an account. */
+    @DELETE
+    @Path("accounts/{name}/totp")
+    @Needs("people.change")
+    @Operation(summary = "Remove an account's TOTP token and recovery codes, and end its sessions")
+    public AdminAccounts.AccountView resetTotp(@PathParam("name") String name)
+            throws RefusedException {
+        return source.access().secondFactors().reset(name, Caller.of(caller).getName());
+    }
+
     /** Of two who change one account the second must learn of the first (RFC 6585, 3). */
     static Optional<Long> version(String ifMatch) throws RefusedException {
         if (ifMatch == null) {

@@ -2,6 +2,7 @@ package io.understudy.web.people;
 
 import io.understudy.access.account.model.ExternalRole;
 import io.understudy.access.account.model.SessionTicket;
+import io.understudy.access.api.AdminAccounts;
 import io.understudy.access.api.AuthenticatedUser;
 import io.understudy.access.api.LoginSessions;
 import io.understudy.access.role.Role;
@@ -55,8 +56,9 @@ public class SessionResource {
      *
      * @param name of the account
      * @param password its
+     * @param code a TOTP or recovery code, if the account has a token
      */
-    public record SignIn(String name, String password) {}
+    public record SignIn(String name, String password, String code) {}
 
     /**
      * The password again, or a new one.
@@ -151,7 +153,7 @@ public class SessionResource {
             summary = "Sign in with name and password, over HTTPS",
             description =
                     "Sets a cookie. Send it with each request, with `half` of the"
-                            + " response as `X-Session`.")
+                            + " response as `X-Session`. `CODE_NEEDED` asks to repeat the request with `code`.")
     @APIResponse(
             responseCode = "200",
             description = "Signed in",
@@ -165,7 +167,9 @@ public class SessionResource {
         }
         LoginSessions signIns = source.access().sessions();
         return begun(
-                signIns, signIns.signIn(offer(body.name(), body.password(), request)), request);
+                signIns,
+                signIns.signIn(offer(body.name(), body.password(), request), body.code()),
+                request);
     }
 
     private static LoginSessions.Credentials offer(
@@ -177,7 +181,8 @@ public class SessionResource {
                 SessionCookies.known(request.getHeader(HttpHeaders.COOKIE)));
     }
 
-    static void requireHttps(LoginSessions signIns, HttpServletRequest request)
+    /** Refuses a request that would carry a password over plain HTTP. */
+    public static void requireHttps(LoginSessions signIns, HttpServletRequest request)
             throws RefusedException {
         if (!request.isSecure()) {
             int port = signIns.httpsPort();
@@ -282,6 +287,17 @@ public class SessionResource {
                                         Phrase.of("sign-in-with-name-first")));
     }
 
+    /** Returns the caller if it is signed in with an account of this cluster. */
+    static AuthenticatedUser localUser(Caller caller) throws RefusedException {
+        if (granted(caller).isPresent()) {
+            throw new RefusedException(
+                    ErrorCode.REFUSED,
+                    Phrase.of("password-not-kept-here", caller.account()),
+                    Phrase.of("change-where-kept"));
+        }
+        return person(caller);
+    }
+
     /** Changes the caller's own password; all other sessions of the account end. */
     @PUT
     @Path("password")
@@ -296,28 +312,23 @@ public class SessionResource {
             Password body, @Context SecurityContext request, @Context HttpServletRequest servlet)
             throws RefusedException {
         Caller caller = Caller.of(request);
-        if (granted(caller).isPresent()) {
-            throw new RefusedException(
-                    ErrorCode.REFUSED,
-                    Phrase.of("password-not-kept-here", caller.account()),
-                    Phrase.of("change-where-kept"));
-        }
+        AuthenticatedUser user = localUser(caller);
         proven(body, caller);
         if (body.fresh() == null) {
             throw Malformed.lacks("fresh");
         }
-        source.access()
-                .accounts()
-                .change(
-                        caller.account(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(body.fresh()),
-                        caller.getName());
+        AdminAccounts.AccountView changed =
+                source.access()
+                        .accounts()
+                        .change(
+                                caller.account(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(body.fresh()),
+                                caller.getName());
         AuditNote.change(servlet, "", "password " + AuditNote.CHANGED);
         LoginSessions signIns = source.access().sessions();
-        return begun(
-                signIns, signIns.signIn(offer(caller.account(), body.fresh(), servlet)), servlet);
+        return begun(signIns, signIns.resume(user, changed.version()), servlet);
     }
 
     /** Ends the session. */

@@ -37,6 +37,7 @@ public final class Texts {
                     "/io/understudy/web/devices/texts",
                     "/io/understudy/web/licences/texts",
                     "/io/understudy/web/presence/texts",
+                    "/io/understudy/web/totp/texts",
                     "/io/understudy/web/services/texts",
                     "/io/understudy/web/backup/texts",
                     "/io/understudy/web/navigation/texts",

@@ -44,6 +44,11 @@ public final class MemoryRoster extends Clock {
     private volatile Instant now = Instant.parse("2026-01-02T12:00:00Z");
     private volatile Document document;
 
+    /** Returns the registry as the members store it. */
+    public String document() {
+        return document.text();
+    }
+
     /** Lets time pass. */
     public void pass(Duration time) {
         now = now.plus(time);

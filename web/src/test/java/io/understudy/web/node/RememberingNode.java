@@ -704,6 +704,10 @@ public final class RememberingNode
     /** Returns the accounts, sessions and audit log of this node. */
     public AccessServices accessServices() {
         return new AccessServices(
-                doors.accounts(), doors.sessions(), doors.signInSettings(), audit);
+                doors.accounts(),
+                doors.sessions(),
+                doors.secondFactors(),
+                doors.signInSettings(),
+                audit);
     }
 }

@@ -53,7 +53,7 @@ class TextsTest {
                             + "|copies|members|contact|cluster|events|hold|action|confirm|why-not"
                             + "|operation|time|who|people|audit|configuration|overview|act|cost"
                             + "|moves|moving|pair|generations|schedule|timers|builtin|clusterbackup"
-                            + "|clusters|protect|teardown|nav|dashboard|availability"
+                            + "|clusters|protect|teardown|nav|dashboard|availability|totp|selfservice"
                             + "|pairing|certificates|notices|about|sheet|aaa|devices|licences|presence)\\.(?!html\"|csv\")[\\w-]+)\"");
 
     /**

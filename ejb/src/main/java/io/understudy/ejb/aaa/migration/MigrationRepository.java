@@ -3,6 +3,7 @@ package io.understudy.ejb.aaa.migration;
 import io.understudy.aaa.migration.MigrationColumn;
 import io.understudy.aaa.migration.MigrationTable;
 import io.understudy.aaa.policy.KnownPassword;
+import io.understudy.aaa.policy.TotpRequirement;
 import io.understudy.aaa.policy.UserTable;
 import io.understudy.aaa.pool.PoolRepository;
 import io.understudy.aaa.store.UserIndexes;
@@ -28,6 +29,10 @@ final class MigrationRepository {
     private static final List<String> USER_TABLES =
             List.of("radcheck", "radreply", "radusergroup", "understudy_user");
     private static final List<String> GROUP_TABLES = List.of("radgroupcheck", "radgroupreply");
+
+    /** The old server does not know of a token, and importing a user again must not lift it. */
+    private static final String EXCEPT_TOTP =
+            " AND attribute NOT ILIKE '" + TotpRequirement.ATTRIBUTE + "'";
 
     /** The position of a rule's value, and of a client's secret. */
     private static final int SECRET = 3;
@@ -117,6 +122,17 @@ final class MigrationRepository {
                             "DELETE FROM radippool p USING unnest(?, ?) r (address, pool)"
                                     + " WHERE p.framedipaddress = r.address::inet AND p.pool_name IS NOT DISTINCT FROM r.pool",
                             keys(names).stream().map(name -> name.split(" ", 2)).toList());
+            case USER -> {
+                BulkSql.usingIndexes(
+                        connection,
+                        () ->
+                                BoundSql.change(
+                                        connection,
+                                        "DELETE FROM radcheck WHERE username = ANY (?)",
+                                        spellings(names)));
+                delete(List.of("understudy_totp"), "username", spellings(names));
+                store(table, names, true);
+            }
             default -> store(table, names, true);
         }
     }
@@ -218,7 +234,12 @@ final class MigrationRepository {
             for (String table : tables) {
                 BoundSql.change(
                         connection,
-                        "DELETE FROM " + table + " WHERE " + column + " = ANY (?)",
+                        "DELETE FROM "
+                                + table
+                                + " WHERE "
+                                + column
+                                + " = ANY (?)"
+                                + (table.equals("radcheck") ? EXCEPT_TOTP : ""),
                         names);
             }
         }

@@ -37,6 +37,11 @@ public record RadiusUser(
         return MacAddress.read(name).map(MacAddress::digits).orElse(name);
     }
 
+    /** Returns a copy with other check attributes. */
+    public RadiusUser withChecks(List<AttributeRule> others) {
+        return new RadiusUser(name, others, replies, groups, note, host);
+    }
+
     boolean exists() {
         return !equals(empty(name));
     }

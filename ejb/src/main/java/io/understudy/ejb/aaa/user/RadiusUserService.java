@@ -3,6 +3,7 @@ package io.understudy.ejb.aaa.user;
 import io.understudy.ejb.aaa.RadiusConfiguration;
 import io.understudy.ejb.aaa.Updated;
 import io.understudy.ejb.aaa.rule.RadiusFields;
+import io.understudy.ejb.aaa.totp.UserTokenRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
@@ -27,6 +28,7 @@ import java.util.function.Function;
 public class RadiusUserService {
 
     @Inject private RadiusUserRepository users;
+    @Inject private UserTokenRepository tokens;
     @Inject private RadiusConfiguration configuration;
 
     /**
@@ -84,6 +86,7 @@ public class RadiusUserService {
     public NetworkUser delete(String name) throws ServiceException {
         StoredUser current = require(name);
         users.delete(current.user());
+        tokens.deleteSecret(current.user().name());
         return viewer().apply(current);
     }
 

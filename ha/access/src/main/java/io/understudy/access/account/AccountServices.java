@@ -2,6 +2,7 @@ package io.understudy.access.account;
 
 import io.understudy.access.api.AdminAccounts;
 import io.understudy.access.api.LoginSessions;
+import io.understudy.access.api.SecondFactors;
 import io.understudy.access.api.SignInSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.node.access.WorkLock;
@@ -19,12 +20,14 @@ import java.util.function.LongSupplier;
  *
  * @param accounts local accounts and API tokens
  * @param sessions login sessions
+ * @param secondFactors TOTP tokens
  * @param signInSettings LDAP and OpenID Connect settings
  * @param tasks periodic housekeeping
  */
 public record AccountServices(
         AdminAccounts accounts,
         LoginSessions sessions,
+        SecondFactors secondFactors,
         SignInSettings signInSettings,
         List<Runnable> tasks) {
 
@@ -57,6 +60,8 @@ public record AccountServices(
                 new AdminAccountService(repository, passwords, random, wall, events);
         ExternalIdentityService externalUsers =
                 new ExternalIdentityService(repository, key, random, wall, warn);
+        SecondFactors secondFactors =
+                new SecondFactorService(repository, key.apply("people/totp"), random, wall, events);
         LastLoginRecorder latest = new LastLoginRecorder(repository);
         LoginSessions sessions =
                 new LoginSessionService(
@@ -64,6 +69,7 @@ public record AccountServices(
                         repository,
                         accounts,
                         passwords,
+                        secondFactors,
                         externalUsers,
                         latest,
                         key,
@@ -74,6 +80,7 @@ public record AccountServices(
         return new AccountServices(
                 accounts,
                 sessions,
+                secondFactors,
                 externalUsers,
                 List.of(
                         new TokenExpiryMonitor(repository, lock, wall, warn)::check,

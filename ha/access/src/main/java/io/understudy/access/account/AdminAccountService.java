@@ -55,13 +55,14 @@ public final class AdminAccountService implements AdminAccounts {
         return repository.registry().accounts().stream().map(AdminAccountService::view).toList();
     }
 
-    private static AccountView view(LocalAccount account) {
+    static AccountView view(LocalAccount account) {
         return new AccountView(
                 account.name(),
                 account.role().word(),
                 Identity.of(account).created().toString(),
                 account.here() == null ? "" : account.here(),
-                account.count());
+                account.count(),
+                account.needsCode());
     }
 
     @Override
@@ -174,8 +175,8 @@ public final class AdminAccountService implements AdminAccounts {
         return password.map(after::with).orElse(after);
     }
 
-    private static LocalAccount account(
-            AccountRegistry registry, String name, Optional<Long> version) throws RefusedException {
+    static LocalAccount account(AccountRegistry registry, String name, Optional<Long> version)
+            throws RefusedException {
         LocalAccount account =
                 registry.account(name)
                         .orElseThrow(

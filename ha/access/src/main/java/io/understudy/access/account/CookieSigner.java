@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** Signs cookie values with an HMAC that every node can verify. */
-final class CookieSigner {
+public final class CookieSigner {
 
     private static final int MOST = 4096;
 
@@ -17,18 +17,18 @@ final class CookieSigner {
     /**
      * @param key the same on all nodes, and used for one purpose only
      */
-    CookieSigner(byte[] key) {
+    public CookieSigner(byte[] key) {
         this.key = key.clone();
     }
 
     /** Returns the value and its signature in URL-safe Base64. */
-    String sign(byte[] text) {
+    public String sign(byte[] text) {
         Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         return encoder.encodeToString(text) + "." + encoder.encodeToString(hmac(text));
     }
 
     /** Returns the signed value, or empty if the signature is invalid. */
-    Optional<byte[]> verify(String signed) {
+    public Optional<byte[]> verify(String signed) {
         int dot = signed == null || signed.length() > MOST ? -1 : signed.indexOf('.');
         if (dot < 0) {
             return Optional.empty();
@@ -49,7 +49,7 @@ final class CookieSigner {
     }
 
     /** Returns the SHA-256 of a text, hexadecimal. */
-    static String hash(String text) {
+    public static String hash(String text) {
         byte[] hash = NativeCrypto.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(hash);
     }

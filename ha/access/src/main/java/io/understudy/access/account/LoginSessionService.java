@@ -12,6 +12,7 @@ import io.understudy.access.account.model.SessionTicket;
 import io.understudy.access.api.AdminAccounts;
 import io.understudy.access.api.AuthenticatedUser;
 import io.understudy.access.api.LoginSessions;
+import io.understudy.access.api.SecondFactors;
 import io.understudy.access.role.Rights;
 import io.understudy.access.role.Role;
 import io.understudy.cluster.peer.PeerJson;
@@ -28,7 +29,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
@@ -52,12 +52,12 @@ public final class LoginSessionService implements LoginSessions {
     private static final int FREE_TRIES_OF_ADDRESS = 10;
     private static final int ID_BYTES = 12;
     private static final int HALF_BYTES = 24;
-    private static final int IPV6_PREFIX_BYTES = 8;
 
     private final NodeConfiguration node;
     private final AccountRegistryRepository repository;
     private final AdminAccounts accounts;
     private final PasswordHasher passwords;
+    private final SecondFactors secondFactors;
     private final ExternalIdentityService externalUsers;
     private final LastLoginRecorder latest;
     private final CookieSigner tickets;
@@ -80,6 +80,7 @@ public final class LoginSessionService implements LoginSessions {
             AccountRegistryRepository repository,
             AdminAccounts accounts,
             PasswordHasher passwords,
+            SecondFactors secondFactors,
             ExternalIdentityService externalUsers,
             LastLoginRecorder latest,
             Function<String, byte[]> key,
@@ -91,6 +92,7 @@ public final class LoginSessionService implements LoginSessions {
         this.repository = repository;
         this.accounts = accounts;
         this.passwords = passwords;
+        this.secondFactors = secondFactors;
         this.externalUsers = externalUsers;
         this.latest = latest;
         this.tickets = new CookieSigner(key.apply("people/sessions"));
@@ -206,7 +208,7 @@ public final class LoginSessionService implements LoginSessions {
     }
 
     @Override
-    public Session signIn(Credentials credentials) throws RefusedException {
+    public Session signIn(Credentials credentials, String code) throws RefusedException {
         String name =
                 credentials.name() == null ? "" : AccountName.read(credentials.name()).orElse("");
         Optional<LocalAccount> account = repository.registry().account(name);
@@ -220,8 +222,16 @@ public final class LoginSessionService implements LoginSessions {
         String who = known == null ? "name " + AccountName.key(name) : "browser " + known.browser();
         check(credentials, account, who, known);
         LocalAccount present = account.orElseThrow();
+        if (present.needsCode()) {
+            secondFactors.verify(present.name(), code);
+        }
         return begin(
                 Identity.of(present), present.count(), known == null ? newBrowser(owner) : known);
+    }
+
+    @Override
+    public Session resume(AuthenticatedUser user, long version) {
+        return begin(user.identity(), version, null);
     }
 
     private Session signInWithDirectory(Credentials credentials) throws RefusedException {
@@ -266,7 +276,7 @@ public final class LoginSessionService implements LoginSessions {
     private ExternalIdentityService.Admitted admitted(
             Credentials credentials, String name, String who, DeviceCookie known)
             throws RefusedException {
-        String from = network(credentials.address());
+        String from = LoginThrottle.network(credentials.address());
         applyThrottles(who, from, known);
         String password = credentials.password() == null ? "" : credentials.password();
         Optional<ExternalIdentityService.Admitted> found = Optional.empty();
@@ -296,7 +306,7 @@ public final class LoginSessionService implements LoginSessions {
     private void check(
             Credentials credentials, Optional<LocalAccount> account, String who, DeviceCookie known)
             throws RefusedException {
-        String from = network(credentials.address());
+        String from = LoginThrottle.network(credentials.address());
         applyThrottles(who, from, known);
         String password = credentials.password() == null ? "" : credentials.password();
         boolean sensible = password.length() <= 4 * PasswordPolicy.MOST;
@@ -319,14 +329,6 @@ public final class LoginSessionService implements LoginSessions {
                     Phrase.of("too-many-wrong-passwords"),
                     Phrase.of("try-again-in-s", (wait.toSeconds() + 1)));
         }
-    }
-
-    /** Reduces an IPv6 address to its /64 prefix, because one client controls all of it. */
-    private static String network(String address) {
-        return IpAddress.parse(address.replaceFirst("%.*", ""))
-                .filter(IpAddress::isV6)
-                .map(ip -> Arrays.toString(Arrays.copyOf(ip.bytes(), IPV6_PREFIX_BYTES)))
-                .orElse(address);
     }
 
     private Session begin(Identity account, long count, DeviceCookie known) {

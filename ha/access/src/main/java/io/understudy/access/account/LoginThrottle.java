@@ -1,6 +1,8 @@
 package io.understudy.access.account;
 
+import io.understudy.core.config.address.IpAddress;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,13 +12,15 @@ import java.util.function.LongSupplier;
  * Throttles repeated login attempts with exponential backoff, up to {@link #LONGEST}. Accounts are
  * never locked.
  */
-final class LoginThrottle {
+public final class LoginThrottle {
 
     private static final Duration LONGEST = Duration.ofMinutes(5);
     private static final Duration FORGOTTEN = Duration.ofHours(1);
 
     /** Maximum tracked clients; the least recently seen is evicted. */
     private static final int MOST = 4096;
+
+    private static final int IPV6_PREFIX_BYTES = 8;
 
     private final int free;
     private final LongSupplier nanos;
@@ -27,9 +31,17 @@ final class LoginThrottle {
     /**
      * @param free the number of attempts without delay
      */
-    LoginThrottle(int free, LongSupplier nanos) {
+    public LoginThrottle(int free, LongSupplier nanos) {
         this.free = free;
         this.nanos = nanos;
+    }
+
+    /** Reduces an IPv6 address to its /64 prefix, because one client controls all of it. */
+    public static String network(String address) {
+        return IpAddress.parse(address.replaceFirst("%.*", ""))
+                .filter(IpAddress::isV6)
+                .map(ip -> Arrays.toString(Arrays.copyOf(ip.bytes(), IPV6_PREFIX_BYTES)))
+                .orElse(address);
     }
 
     /**
@@ -37,7 +49,7 @@ final class LoginThrottle {
      *
      * @return zero, or the remaining delay, in which case the attempt is not counted
      */
-    synchronized Duration attempt(String who) {
+    public synchronized Duration attempt(String who) {
         long now = nanos.getAsLong();
         Tries before = all.remove(who);
         if (before == null || now - before.last() > FORGOTTEN.toNanos()) {
@@ -57,13 +69,13 @@ final class LoginThrottle {
     }
 
     /** Withdraws the last attempt because the password could not be checked. */
-    synchronized void withdraw(String who) {
+    public synchronized void withdraw(String who) {
         all.computeIfPresent(
                 who, (same, tries) -> new Tries(tries.number() - 1, tries.last(), tries.last()));
     }
 
     /** Resets the count after a successful login. */
-    synchronized void reset(String who) {
+    public synchronized void reset(String who) {
         all.remove(who);
     }
 

@@ -86,7 +86,7 @@ public final class PasswordHasher {
             throws RefusedException {
         StoredPassword kept = stored.orElse(dummyHash);
         String hash = queuedHash(offered, kept.salt(), Math.min(kept.rounds(), MAX_ROUNDS), known);
-        boolean same = MessageDigest.isEqual(bytes(kept.hash()), bytes(hash));
+        boolean same = MessageDigest.isEqual(bytes(kept.passwordHash()), bytes(hash));
         return same && stored.isPresent();
     }
 

@@ -21,8 +21,10 @@ public interface AdminAccounts {
      * @param since creation time
      * @param here the day of last use; empty if never used
      * @param version increased by every change
+     * @param totp whether signing in needs a one-time code
      */
-    record AccountView(String name, String role, String since, String here, long version) {}
+    record AccountView(
+            String name, String role, String since, String here, long version, boolean totp) {}
 
     /**
      * An API token without its secret.

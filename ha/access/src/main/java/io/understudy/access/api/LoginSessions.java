@@ -54,11 +54,20 @@ public interface LoginSessions {
     /**
      * Verifies credentials and starts a session.
      *
+     * @param code the one-time code, or null; an account with a token needs it, see {@link
+     *     SecondFactors#verify}
      * @throws RefusedException with {@link ErrorCode#WRONG_PASSWORD} (also for an unknown name),
      *     {@link ErrorCode#TOO_MANY_ATTEMPTS}, or for directory users {@link
      *     ErrorCode#DIRECTORY_SILENT} or {@link ErrorCode#NO_ROLE}
      */
-    Session signIn(Credentials credentials) throws RefusedException;
+    Session signIn(Credentials credentials, String code) throws RefusedException;
+
+    /**
+     * Replaces a session that its user has ended by changing the own account, with the password.
+     *
+     * @param version the account's version after that change
+     */
+    Session resume(AuthenticatedUser user, long version);
 
     /**
      * Re-authenticates a session with the password.

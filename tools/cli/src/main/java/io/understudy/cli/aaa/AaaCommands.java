@@ -42,6 +42,8 @@ public final class AaaCommands extends CommandGroup {
         aaa.addSubcommand(
                 "groups", CommandGroup.of(new RadiusGroupCommands(console), "list", "show", "set"));
         aaa.addSubcommand(
+                "totp", CommandGroup.of(new RadiusTotpCommands(console), "show", "enrol", "reset"));
+        aaa.addSubcommand(
                 "clients",
                 CommandGroup.of(
                         new RadiusClientCommands(console),

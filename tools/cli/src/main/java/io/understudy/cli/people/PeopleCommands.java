@@ -37,6 +37,7 @@ public final class PeopleCommands extends CommandGroup {
                         "add",
                         "role",
                         "password",
+                        "reset-totp",
                         "remove",
                         "link");
         people.addSubcommand(
@@ -69,7 +70,8 @@ public final class PeopleCommands extends CommandGroup {
                     }
                     for (JsonNode one : accounts) {
                         String name = Columns.fit(one.path("name").asText(), NAME);
-                        console.out().println(name + " " + role(console, one));
+                        String totp = one.path("totp").asBoolean() ? ", TOTP" : "";
+                        console.out().println(name + " " + role(console, one) + totp);
                     }
                 });
         return ExitCode.DONE;
@@ -115,6 +117,18 @@ public final class PeopleCommands extends CommandGroup {
                 console,
                 changed,
                 () -> console.say("people.changed", changed.path("name").asText()));
+        return ExitCode.DONE;
+    }
+
+    /** Removes a lost TOTP token. */
+    @Command(name = "reset-totp")
+    int resetTotp(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "PERSON", descriptionKey = "PERSON") String name) {
+        node.tell(
+                console,
+                node.client(console).delete(account(name) + "/totp"),
+                () -> console.say("totp.reset", name));
         return ExitCode.DONE;
     }
 

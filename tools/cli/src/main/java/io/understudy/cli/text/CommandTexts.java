@@ -22,6 +22,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-database",
                     "io.understudy.cli.text.messages-files",
                     "io.understudy.cli.text.messages-presence",
+                    "io.understudy.cli.text.messages-totp",
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-hosts",
                     "io.understudy.cli.text.messages-databases",

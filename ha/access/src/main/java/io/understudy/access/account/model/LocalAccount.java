@@ -21,9 +21,20 @@ public record LocalAccount(
         return new LocalAccount(name, other, password, count + 1, since, here);
     }
 
-    /** Returns a copy with another password and all sessions invalidated. */
+    /** Returns a copy with another password, the same TOTP token and all sessions invalidated. */
     public LocalAccount with(StoredPassword other) {
-        return new LocalAccount(name, role, other, count + 1, since, here);
+        return new LocalAccount(
+                name, role, other.withToken(password.token()), count + 1, since, here);
+    }
+
+    /** Returns a copy with another {@link StoredPassword#token}. Sessions stay valid. */
+    public LocalAccount withToken(String token) {
+        return new LocalAccount(name, role, password.withToken(token), count, since, here);
+    }
+
+    /** Returns whether signing in needs a one-time code. */
+    public boolean needsCode() {
+        return !password.token().isEmpty();
     }
 
     /** Returns a copy with all sessions invalidated. */
