@@ -37,6 +37,7 @@ public final class Messages {
                     "-presence",
                     "-totp",
                     "-radius",
+                    "-quotas",
                     "-hosts",
                     "-moves",
                     "-alarms",
