@@ -78,6 +78,7 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <jna.version>5.19.0</jna.version>
     <picocli.version>4.7.7</picocli.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
     <slf4j.version>2.0.20</slf4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <sshd.version>2.20.1</sshd.version>

@@ -64,7 +64,7 @@
     <dependency>
       <groupId>io.nayuki</groupId>
       <artifactId>qrcodegen</artifactId>
-      <version>1.8.0</version>
+      <version>${qrcodegen.version}</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

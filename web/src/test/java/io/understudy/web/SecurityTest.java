@@ -88,7 +88,8 @@ class SecurityTest {
                                     + (own == null ? "" : "/" + own.value());
                     String asked = path.replaceAll("\\{[^}]*}", "nms");
                     // Who signs in sends a password, which belongs into HTTPS.
-                    if (!PlainHttp.isOpen(asked) && !asked.startsWith("/api/v1/session")) {
+                    if (!PlainHttp.isOpen(asked)
+                            && !asked.matches("/api/v1/(session|self-service).*")) {
                         shut.add(asked);
                     }
                 }

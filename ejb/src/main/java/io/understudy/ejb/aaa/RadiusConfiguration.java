@@ -38,6 +38,13 @@ public class RadiusConfiguration {
                 .orElse(UserLimit.DEFAULT_USERS);
     }
 
+    /** Returns the groups that may use self-service, separated by commas; empty if it is off. */
+    public Optional<String> selfServiceGroups() throws ServiceException {
+        return registry.isRegistered(BuiltInService.AAA)
+                ? setting(RadiusControl.SELF_SERVICE)
+                : Optional.empty();
+    }
+
     /** Returns the cipher for new secrets; empty if they are stored in plain text. */
     public Optional<SealedSecrets> cipher() throws ServiceException {
         Optional<String> file = setting(RadiusControl.KEY_FILE);

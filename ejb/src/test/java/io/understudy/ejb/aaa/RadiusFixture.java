@@ -74,7 +74,7 @@ public final class RadiusFixture implements AutoCloseable {
     }
 
     /** Starts the daemon on loopback. It replaces the registration with its own. */
-    public void startDaemon() throws IOException {
+    public void startDaemon(String... moreSettings) throws IOException {
         Path settings = run.resolve("radius.properties");
         try (DatagramSocket logins = new DatagramSocket(0, InetAddress.getLoopbackAddress());
                 DatagramSocket accounting =
@@ -87,6 +87,7 @@ public final class RadiusFixture implements AutoCloseable {
                             "radius.auth-port=" + logins.getLocalPort(),
                             "radius.acct-port=" + accounting.getLocalPort(),
                             "radius.key-file=radius.key",
+                            String.join("\n", moreSettings),
                             "database.addresses=" + database().addresses(),
                             "database.name=" + database().database(),
                             "database.user=" + database().user()));

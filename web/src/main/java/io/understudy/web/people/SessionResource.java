@@ -181,8 +181,7 @@ public class SessionResource {
                 SessionCookies.known(request.getHeader(HttpHeaders.COOKIE)));
     }
 
-    /** Refuses a request that would carry a password over plain HTTP. */
-    public static void requireHttps(LoginSessions signIns, HttpServletRequest request)
+    static void requireHttps(LoginSessions signIns, HttpServletRequest request)
             throws RefusedException {
         if (!request.isSecure()) {
             int port = signIns.httpsPort();

@@ -45,7 +45,7 @@ public record StoredUser(RadiusUser user, List<Long> passwordIds) {
                 user.host());
     }
 
-    NetworkUser view(ZoneId zone) {
+    public NetworkUser view(ZoneId zone) {
         return user.view(zone, version());
     }
 }

@@ -90,15 +90,9 @@ public interface RowStore<R> {
 
     /** Returns a secret as the database may have it, the same one if it says the same. */
     static String kept(Optional<SealedSecrets> secrets, String wanted, String stored) {
-        if (stored != null && wanted.equals(opened(secrets, stored))) {
+        if (stored != null && wanted.equals(SealedSecrets.plain(secrets, stored).orElse(""))) {
             return stored;
         }
         return secrets.map(s -> s.seal(wanted)).orElse(wanted);
-    }
-
-    private static String opened(Optional<SealedSecrets> secrets, String stored) {
-        return SealedSecrets.isSealed(stored)
-                ? secrets.flatMap(s -> s.open(stored)).orElse("")
-                : stored;
     }
 }

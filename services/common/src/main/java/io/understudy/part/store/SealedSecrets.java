@@ -64,6 +64,13 @@ public final class SealedSecrets {
         return text.startsWith(MARK);
     }
 
+    /** Returns the plain text of a stored value; empty if it is sealed and the key does not fit. */
+    public static Optional<String> plain(Optional<SealedSecrets> key, String stored) {
+        return isSealed(stored)
+                ? key.flatMap(secrets -> secrets.open(stored))
+                : Optional.of(stored);
+    }
+
     /** Returns the text as it may stand in the database. */
     public String seal(String text) {
         return MARK

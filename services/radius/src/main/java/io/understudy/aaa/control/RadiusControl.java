@@ -33,6 +33,12 @@ public final class RadiusControl implements ControlRoutes {
     /** The published setting with the time zone of the dates in rules. */
     public static final String TIME_ZONE = "time-zone";
 
+    /** The published setting with the groups that may use self-service; absent if it is off. */
+    public static final String SELF_SERVICE = "self-service";
+
+    /** The value of {@link #SELF_SERVICE} for every user. */
+    public static final String ALL_GROUPS = "*";
+
     /** The published setting with the key for new secrets; absent if they are not encrypted. */
     public static final String KEY_FILE = "key-file";
 

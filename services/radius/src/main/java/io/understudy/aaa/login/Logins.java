@@ -34,7 +34,13 @@ public final class Logins {
      * @param hashes remembers passwords that took long to check
      */
     public Logins(SlowHashes hashes) {
-        this(hashes, () -> "", Optional.empty(), Optional.empty());
+        this(hashes, () -> "", Optional.empty());
+    }
+
+    /** Creates an instance that verifies no one-time codes. */
+    public Logins(
+            SlowHashes hashes, Supplier<String> noTunnels, Optional<DirectoryUsers> directory) {
+        this(hashes, noTunnels, directory, Optional.empty());
     }
 
     /**

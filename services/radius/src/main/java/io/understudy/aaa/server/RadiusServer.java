@@ -549,6 +549,12 @@ public final class RadiusServer implements MonitoredService {
         Map<String, String> published = new HashMap<>();
         published.put(RadiusControl.MAX_USERS, Integer.toString(maxUsers));
         published.put(RadiusControl.TIME_ZONE, clock.getZone().getId());
+        settings.selfService()
+                .ifPresent(
+                        groups ->
+                                published.put(
+                                        RadiusControl.SELF_SERVICE,
+                                        groups.isBlank() ? RadiusControl.ALL_GROUPS : groups));
         if (settings.dictionaryDirectory().isPresent()) {
             published.put(
                     RadiusControl.DICTIONARY_DIRECTORY,

@@ -45,6 +45,7 @@ import java.util.Set;
  * @param keyFile the key for the secrets in the database, the same on all servers
  * @param encryption which secrets are encrypted with that key
  * @param capacity the user limit and the retention of history
+ * @param selfService the groups that may use self-service, blank for all; empty if it is off
  * @param stateFile where a node tells what changes while this server runs
  * @param tacacsPort where administrators of devices are answered; empty for nowhere
  * @param tunnels certificates for the methods of EAP that need them
@@ -66,6 +67,7 @@ public record RadiusSettings(
         Optional<Path> keyFile,
         SecretEncryption encryption,
         CapacitySettings capacity,
+        Optional<String> selfService,
         Optional<Path> stateFile,
         Optional<Integer> tacacsPort,
         Optional<TunnelSettings> tunnels,
@@ -135,6 +137,12 @@ public record RadiusSettings(
                         settings.text(RadiusKeys.ENCRYPT_SECRETS),
                         settings.text(RadiusKeys.KEY_FILE).isPresent()),
                 CapacitySettings.read(settings),
+                Optional.of(settings.value(RadiusKeys.SELF_SERVICE_GROUPS))
+                        .filter(
+                                groups ->
+                                        RadiusKeys.SELF_SERVICE
+                                                .choose(settings.text(RadiusKeys.SELF_SERVICE))
+                                                .equals("yes")),
                 settings.stateFile(),
                 settings.optionalNumber(RadiusKeys.TACACS_PORT)
                         .map(

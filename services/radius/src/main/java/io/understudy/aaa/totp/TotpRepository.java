@@ -60,7 +60,8 @@ public final class TotpRepository {
             throws SQLException {
         Optional<Row> row = BoundSql.first(connection, LOCK, Row::of, attempt.user());
         Optional<OtpToken> token =
-                row.map(Row::secret).flatMap(this::decrypt).flatMap(OtpToken::decode);
+                row.flatMap(found -> SealedSecrets.plain(cipher, found.secret()))
+                        .flatMap(OtpToken::decode);
         if (token.isEmpty()) {
             return Optional.empty();
         }
@@ -75,12 +76,6 @@ public final class TotpRepository {
             save(connection, row.get().id(), attempt.digest(), verification);
         }
         return Optional.of(verification.result());
-    }
-
-    private Optional<String> decrypt(String stored) {
-        return SealedSecrets.isSealed(stored)
-                ? cipher.flatMap(key -> key.open(stored))
-                : Optional.of(stored);
     }
 
     private static Optional<OtpToken.Result> earlierResult(

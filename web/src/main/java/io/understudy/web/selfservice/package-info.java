@@ -1,0 +1,2 @@
+/** The REST routes of the self-service page for RADIUS users. */
+package io.understudy.web.selfservice;
