@@ -1,7 +1,7 @@
 // A user's usage and quotas.
 
 import { h } from "../page/dom.js";
-import { bytes, clock, duration, minute, t } from "../page/text.js";
+import { bytes, duration, minute, t } from "../page/text.js";
 
 /**
  * @typedef {{ measure: string, period: string, limit: number, used: number, resets: string | null }} Quota
@@ -35,5 +35,5 @@ export function usageCard({ usage, ends }) {
     (usage || ends) && h("dl", {},
       usage && [fact("selfservice.month-time", duration(usage.monthSeconds)), fact("selfservice.month-output", bytes(usage.monthOutput)),
         fact("selfservice.month-input", bytes(usage.monthInput))],
-      ends && fact("selfservice.ends", clock(ends, { year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" }))));
+      ends && fact("selfservice.ends", new Date(ends).toLocaleString(document.documentElement.lang, { dateStyle: "medium", timeStyle: "short" }))));
 }

@@ -19,7 +19,10 @@ public class UserToken {
     @GeneratedValue(strategy = GenerationType.IDENTITY)
     private Long id;
 
+    @Column(nullable = false)
     private String username;
+
+    @Column(nullable = false)
     private String secret;
 
     @Convert(converter = InstantConverter.class)

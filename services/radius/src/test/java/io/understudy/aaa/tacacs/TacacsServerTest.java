@@ -366,7 +366,7 @@ class TacacsServerTest {
         InetAddress address = InetAddress.getLoopbackAddress();
         Device asking = new Device("switch-1", new byte[] {1}, Device.Demand.AUTO);
         LoginStart start = LoginStart.read(TacacsClient.start(2, 1, 1, "alice", "right"));
-        assertEquals(LoginReply.ERROR, desk.logIn(start, asking, address)[0]);
+        assertEquals(LoginReply.ERROR, desk.logIn(start, Optional.empty(), asking, address)[0]);
         AdminRequest wish = AdminRequest.read(TacacsClient.rights("alice", "cmd=show"), false);
         assertEquals(AdminRequest.UNDECIDED, desk.mayDo(wish, asking, address)[0]);
         journal.close();

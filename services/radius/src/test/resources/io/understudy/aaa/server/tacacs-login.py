@@ -14,7 +14,8 @@ bodies += [tacacs.TacacsAuthenticationContinue(user_msg=answer, flags=0) for ans
 with socket.create_connection(("127.0.0.1", int(sys.argv[1])), timeout=30) as connection:
     stream = connection.makefile("rb")
     for index, body in enumerate(bodies):
-        connection.sendall(bytes(tacacs.TacacsHeader(type=1, seq=2 * index + 1, session_id=7) / body))
+        request = tacacs.TacacsHeader(type=1, seq=2 * index + 1, session_id=7) / body
+        connection.sendall(bytes(request))
         header = stream.read(12)
         reply = tacacs.TacacsHeader(header + stream.read(int.from_bytes(header[8:], "big")))
         print(reply.status, reply.server_msg.decode())
