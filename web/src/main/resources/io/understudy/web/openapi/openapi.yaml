@@ -557,6 +557,80 @@ paths:
                 $ref: "#/components/schemas/LoginFigures"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/totp:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusTotpStatus"
+      summary: "Get whether a user has a TOTP token"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpStatus"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "radiusTotpEnrol"
+      summary: "Give a user a TOTP token"
+      description: "The secret and the recovery codes are shown only in this response."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IssuedTotp"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "radiusTotpReset"
+      summary: "Remove a user's TOTP token and recovery codes"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpStatus"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/trial:
     post:
       tags:
@@ -4981,6 +5055,28 @@ paths:
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/people/accounts/{name}/totp:
+    delete:
+      tags:
+      - "people"
+      operationId: "peopleResetTotp"
+      summary: "Remove an account's TOTP token and recovery codes, and end its sessions"
+      x-permission: "people.change"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/people/links:
     post:
       tags:
@@ -5672,6 +5768,145 @@ paths:
                   type: "string"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/self-service:
+    get:
+      tags:
+      - "self-service"
+      operationId: "selfServiceSite"
+      summary: "Get the cluster's name if self-service is on"
+      security: []
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSite"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/account:
+    get:
+      tags:
+      - "self-service"
+      operationId: "selfServiceAccount"
+      summary: "Get the signed-in RADIUS user's usage and quotas"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceAccount"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/password:
+    put:
+      tags:
+      - "self-service"
+      operationId: "selfServiceChangePassword"
+      summary: "Change the signed-in RADIUS user's password"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SelfServicePassword"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSession"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/session:
+    post:
+      tags:
+      - "self-service"
+      operationId: "selfServiceSignIn"
+      summary: "Sign in to self-service as a RADIUS user, over HTTPS"
+      description: "`CODE_NEEDED` asks to repeat the request with `code`."
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SelfServiceSignIn"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSession"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/totp:
+    put:
+      tags:
+      - "self-service"
+      operationId: "selfServiceEnrol"
+      summary: "Enrol or replace the signed-in RADIUS user's TOTP token"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpEnrolment"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSession"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/totp/secret:
+    get:
+      tags:
+      - "self-service"
+      operationId: "selfServiceSecret"
+      summary: "Generate a TOTP secret for the signed-in RADIUS user; nothing is stored"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpSecret"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/services:
     get:
       tags:
@@ -5895,7 +6130,7 @@ paths:
       - "session"
       operationId: "sessionSignIn"
       summary: "Sign in with name and password, over HTTPS"
-      description: "Sets a cookie. Send it with each request, with `half` of the response as `X-Session`."
+      description: "Sets a cookie. Send it with each request, with `half` of the response as `X-Session`. `CODE_NEEDED` asks to repeat the request with `code`."
       security: []
       requestBody:
         required: true
@@ -6081,6 +6316,81 @@ paths:
         "403":
           description: "Not authenticated as the same user"
           $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/session/totp:
+    get:
+      tags:
+      - "session"
+      operationId: "ownTotpStatus"
+      summary: "Get whether the caller's account has a TOTP token"
+      x-permission: "own"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpState"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "session"
+      operationId: "ownTotpEnrol"
+      summary: "Enrol a TOTP token for the caller, and end their other sessions"
+      x-permission: "own"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpEnrolment"
+      responses:
+        "200":
+          description: "Enrolled, and signed in again"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpEnrolled"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/session/totp/removal:
+    post:
+      tags:
+      - "session"
+      operationId: "ownTotpRemove"
+      summary: "Remove the caller's TOTP token, and end their other sessions"
+      x-permission: "own"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpRemoval"
+      responses:
+        "200":
+          description: "Removed, and signed in again"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/session/totp/secret:
+    get:
+      tags:
+      - "session"
+      operationId: "ownTotpSecret"
+      summary: "Generate a TOTP secret for an enrolment; nothing is stored"
+      x-permission: "own"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpSecret"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/session/ways:
@@ -6505,8 +6815,11 @@ components:
         version:
           type: "integer"
           format: "int64"
+        totp:
+          type: "boolean"
       required:
       - "version"
+      - "totp"
     AcknowledgeRequest:
       type: "object"
       properties:
@@ -10403,6 +10716,23 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/LicenceFile"
+    IssuedTotp:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        token:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/TotpSecret"
+        recoveryCodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
     JobDevice:
       type: "object"
       properties:
@@ -12346,6 +12676,34 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/RoleNames"
+    QuotaUsage:
+      type: "object"
+      properties:
+        attribute:
+          type:
+          - "string"
+          - "null"
+        measure:
+          type:
+          - "string"
+          - "null"
+        period:
+          type:
+          - "string"
+          - "null"
+        limit:
+          type: "integer"
+          format: "int64"
+        used:
+          type: "integer"
+          format: "int64"
+        resets:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "limit"
+      - "used"
     Readiness:
       type: "object"
       properties:
@@ -12642,6 +13000,79 @@ components:
       - "exclusive"
       - "done"
       - "total"
+    SelfServiceAccount:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        ends:
+          type:
+          - "string"
+          - "null"
+        totp:
+          type: "boolean"
+        recoveryCodesLeft:
+          type: "integer"
+          format: "int32"
+        usage:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/UserUsage"
+      required:
+      - "totp"
+      - "recoveryCodesLeft"
+    SelfServicePassword:
+      type: "object"
+      properties:
+        password:
+          type:
+          - "string"
+          - "null"
+        fresh:
+          type:
+          - "string"
+          - "null"
+    SelfServiceSession:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        session:
+          type:
+          - "string"
+          - "null"
+        recoveryCodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+    SelfServiceSignIn:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        password:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+    SelfServiceSite:
+      type: "object"
+      properties:
+        cluster:
+          type:
+          - "string"
+          - "null"
     ServerNameRequest:
       type: "object"
       properties:
@@ -13242,6 +13673,10 @@ components:
           type:
           - "string"
           - "null"
+        code:
+          type:
+          - "string"
+          - "null"
     SignInSettingsProvider:
       type: "object"
       properties:
@@ -13594,6 +14029,103 @@ components:
           type:
           - "string"
           - "null"
+    TotpEnrolled:
+      type: "object"
+      properties:
+        recoveryCodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        half:
+          type:
+          - "string"
+          - "null"
+    TotpEnrolment:
+      type: "object"
+      properties:
+        password:
+          type:
+          - "string"
+          - "null"
+        secret:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+    TotpRemoval:
+      type: "object"
+      properties:
+        password:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+    TotpRequest:
+      type: "object"
+      properties:
+        secret:
+          type:
+          - "string"
+          - "null"
+    TotpSecret:
+      type: "object"
+      properties:
+        secret:
+          type:
+          - "string"
+          - "null"
+        uri:
+          type:
+          - "string"
+          - "null"
+        qr:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+    TotpState:
+      type: "object"
+      properties:
+        enabled:
+          type: "boolean"
+        recoveryCodesLeft:
+          type: "integer"
+          format: "int32"
+      required:
+      - "enabled"
+      - "recoveryCodesLeft"
+    TotpStatus:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        enabled:
+          type: "boolean"
+        since:
+          type:
+          - "string"
+          - "null"
+        recoveryCodesLeft:
+          type: "integer"
+          format: "int32"
+        throttledSeconds:
+          type: "integer"
+          format: "int64"
+      required:
+      - "enabled"
+      - "recoveryCodesLeft"
+      - "throttledSeconds"
     TrapSettings:
       type: "object"
       properties:
@@ -13864,6 +14396,36 @@ components:
           - "null"
       required:
       - "total"
+    UserUsage:
+      type: "object"
+      properties:
+        user:
+          type:
+          - "string"
+          - "null"
+        access:
+          type:
+          - "string"
+          - "null"
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaUsage"
+        monthSeconds:
+          type: "integer"
+          format: "int64"
+        monthInput:
+          type: "integer"
+          format: "int64"
+        monthOutput:
+          type: "integer"
+          format: "int64"
+      required:
+      - "monthSeconds"
+      - "monthInput"
+      - "monthOutput"
     Wanted:
       type: "object"
       properties:
