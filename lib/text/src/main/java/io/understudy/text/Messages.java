@@ -36,6 +36,7 @@ public final class Messages {
                     "-containers",
                     "-databases",
                     "-presence",
+                    "-totp",
                     "-radius",
                     "-quotas",
                     "-hosts",

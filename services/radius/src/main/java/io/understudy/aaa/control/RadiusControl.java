@@ -3,6 +3,7 @@ package io.understudy.aaa.control;
 import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.quota.UsageReporter;
+import io.understudy.aaa.totp.TotpVerifier;
 import io.understudy.aaa.view.RadiusStatistics;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
@@ -32,6 +33,12 @@ public final class RadiusControl implements ControlRoutes {
     /** The published setting with the time zone of the dates in rules. */
     public static final String TIME_ZONE = "time-zone";
 
+    /** The published setting with the groups that may use self-service; absent if it is off. */
+    public static final String SELF_SERVICE = "self-service";
+
+    /** The value of {@link #SELF_SERVICE} for every user. */
+    public static final String ALL_GROUPS = "*";
+
     /** The published setting with the key for new secrets; absent if they are not encrypted. */
     public static final String KEY_FILE = "key-file";
 
@@ -54,12 +61,13 @@ public final class RadiusControl implements ControlRoutes {
             Supplier<RadiusStatistics> statistics,
             UsageReporter usage,
             Optional<DirectoryUsers> directory,
+            Optional<TotpVerifier> codes,
             Clock clock,
             String node) {
         this.policy = policy;
         this.statistics = statistics;
         this.usage = usage;
-        this.tester = new LoginTester(new SecureRandom(), directory, clock, node);
+        this.tester = new LoginTester(new SecureRandom(), directory, codes, clock, node);
     }
 
     @Override

@@ -37,6 +37,7 @@ final class RuleCompiler {
                     "pool-name",
                     "quota-throttle",
                     "simultaneous-use",
+                    "totp-required",
                     "user-profile",
                     "users-file-entry");
 
@@ -333,6 +334,7 @@ final class RuleCompiler {
                     }
                     exactName = Optional.of(source);
                 }
+                case "totp-required" -> TotpRequirement.validate(group, value);
                 case "fall-through" -> {
                     // It has an effect in a reply row only.
                 }

@@ -43,6 +43,7 @@ import io.understudy.aaa.store.SecretEncryption;
 import io.understudy.aaa.store.TableMaintenance;
 import io.understudy.aaa.tacacs.TacacsDesk;
 import io.understudy.aaa.tacacs.TacacsServer;
+import io.understudy.aaa.totp.TotpVerifier;
 import io.understudy.aaa.traffic.ActivityRepository;
 import io.understudy.aaa.traffic.ClientTraffic;
 import io.understudy.aaa.traffic.FailureCause;
@@ -112,6 +113,7 @@ public final class RadiusServer implements MonitoredService {
     private Optional<SessionPlaces> places = Optional.empty();
     private Optional<TermsEnforcer> terms = Optional.empty();
     private Optional<DirectoryUsers> directory = Optional.empty();
+    private Optional<TotpVerifier> codes = Optional.empty();
     private volatile Optional<Policy> policy = Optional.empty();
     private String problem = "";
     private RadiusHealth health;
@@ -206,7 +208,8 @@ public final class RadiusServer implements MonitoredService {
                 new Logins(
                         new SlowHashes(random),
                         () -> withoutTunnels(settings, opened.get()),
-                        directory);
+                        directory,
+                        codes);
         LoginJudge judge =
                 new LoginJudge(
                         logins,
@@ -452,6 +455,9 @@ public final class RadiusServer implements MonitoredService {
         SessionPlaces given = new SessionPlaces(RadiusTables.writable(place), clock);
         open.push(given);
         places = Optional.of(given);
+        TotpVerifier verifier = new TotpVerifier(place, secrets, TermsEnforcer.DEADLINE);
+        open.push(verifier);
+        codes = Optional.of(verifier);
         TermsEnforcer enforcer =
                 new TermsEnforcer(place, settings.poolLease(), TermsEnforcer.DEADLINE);
         open.push(enforcer);
@@ -518,6 +524,7 @@ public final class RadiusServer implements MonitoredService {
                                 .or(enforcer::fault)
                                 .or(quotas::fault)
                                 .or(given::fault)
+                                .or(verifier::fault)
                                 .or(orders::fault);
         if (settings.stateFile().isPresent()) {
             openControlPort(settings, usual, settings.stateFile().get(), retention);
@@ -542,6 +549,12 @@ public final class RadiusServer implements MonitoredService {
         Map<String, String> published = new HashMap<>();
         published.put(RadiusControl.MAX_USERS, Integer.toString(maxUsers));
         published.put(RadiusControl.TIME_ZONE, clock.getZone().getId());
+        settings.selfService()
+                .ifPresent(
+                        groups ->
+                                published.put(
+                                        RadiusControl.SELF_SERVICE,
+                                        groups.isBlank() ? RadiusControl.ALL_GROUPS : groups));
         if (settings.dictionaryDirectory().isPresent()) {
             published.put(
                     RadiusControl.DICTIONARY_DIRECTORY,
@@ -565,7 +578,13 @@ public final class RadiusServer implements MonitoredService {
                         stateFile.resolveSibling(PART),
                         "radius-control",
                         new RadiusControl(
-                                () -> policy, statistics, usage, directory, clock, settings.node()),
+                                () -> policy,
+                                statistics,
+                                usage,
+                                directory,
+                                codes,
+                                clock,
+                                settings.node()),
                         new ServiceDescriptor(database, stateFile, published)));
     }
 

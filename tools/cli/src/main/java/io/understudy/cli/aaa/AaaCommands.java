@@ -57,6 +57,8 @@ public final class AaaCommands extends CommandGroup {
                         "revoke",
                         "remove"));
         aaa.addSubcommand(
+                "totp", CommandGroup.of(new RadiusTotpCommands(console), "show", "enrol", "reset"));
+        aaa.addSubcommand(
                 "clients",
                 CommandGroup.of(
                         new RadiusClientCommands(console),

@@ -23,6 +23,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-database",
                     "io.understudy.cli.text.messages-files",
                     "io.understudy.cli.text.messages-presence",
+                    "io.understudy.cli.text.messages-totp",
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-quotas",
                     "io.understudy.cli.text.messages-hosts",
