@@ -58,7 +58,7 @@ record MsChap2(String name, byte[] challenge, byte[] response) implements Shown 
         return new Credential.MsChap(both(), Arrays.copyOfRange(response, ANSWER, LENGTH));
     }
 
-    private byte[] both() {
+    byte[] both() {
         byte[] sum =
                 sha1(
                         Arrays.copyOfRange(response, 2, 2 + CHALLENGE_LENGTH),

@@ -58,6 +58,11 @@ public final class Dictionary {
         return warnings;
     }
 
+    /** Reads the host's files now, so that {@link #find} knows their attributes too. */
+    public static void includeHost() {
+        complete();
+    }
+
     private static DictionaryTable readHost(List<String> warnings) {
         DictionaryTable table = new DictionaryTable();
         for (String file : HOST_FILES) {

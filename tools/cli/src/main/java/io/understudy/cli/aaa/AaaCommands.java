@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.cli.compare.CompareCommand;
 import io.understudy.cli.people.TypedPassword;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.NodeOptions;
@@ -29,6 +30,7 @@ public final class AaaCommands extends CommandGroup {
     /** Adds the commands to the top-level command. */
     public static void addTo(CommandLine line, Console console) {
         CommandLine aaa = new CommandLine(new AaaCommands(console));
+        aaa.addSubcommand("compare", new CompareCommand(console));
         aaa.addSubcommand(
                 "users",
                 CommandGroup.of(

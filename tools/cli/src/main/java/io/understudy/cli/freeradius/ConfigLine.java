@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * A scanner over one line of a FreeRADIUS file. Its errors never quote the line, which may hold a
  * secret.
  */
-final class ConfigLine {
+public final class ConfigLine {
 
     private static final Pattern BARE = Pattern.compile("[^\\s,\"'`][^\\s,]*");
     private static final Pattern QUOTED = Pattern.compile("([\"'`])((?:\\\\.|(?!\\1).)*+)\\1");
@@ -27,7 +27,7 @@ final class ConfigLine {
     private final String text;
     private int position;
 
-    ConfigLine(Console console, String source, String text) {
+    public ConfigLine(Console console, String source, String text) {
         this.console = console;
         this.source = source;
         this.text = text;
@@ -43,7 +43,7 @@ final class ConfigLine {
     }
 
     /** Returns whether anything but white space and a comment is left. */
-    boolean hasMore() {
+    public boolean hasMore() {
         while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
             position++;
         }
@@ -55,14 +55,14 @@ final class ConfigLine {
     }
 
     /** Consumes a token if it comes next. */
-    boolean skip(String token) {
+    public boolean skip(String token) {
         boolean found = isAt(token);
         position += found ? token.length() : 0;
         return found;
     }
 
     /** Consumes a pattern if it comes next. */
-    Optional<Matcher> take(Pattern pattern) {
+    public Optional<Matcher> take(Pattern pattern) {
         Matcher matcher = pattern.matcher(text);
         if (!hasMore() || !matcher.region(position, text.length()).lookingAt()) {
             return Optional.empty();
@@ -72,7 +72,7 @@ final class ConfigLine {
     }
 
     /** Consumes a word or a quoted string. Backticks are kept, since they mark an expansion. */
-    String value() {
+    public String value() {
         return take(QUOTED)
                 .map(ConfigLine::unquote)
                 .or(() -> take(BARE).map(Matcher::group))

@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A site on the real FreeRADIUS, with its rows in SQLite. sites.txt explains the lines. */
-final class SourceSite implements AutoCloseable {
+public final class SourceSite implements AutoCloseable {
 
-    static final Path PROGRAM = Path.of("/usr/sbin/freeradius");
-    static final String SECRET = "of-the-test";
+    public static final Path PROGRAM = Path.of("/usr/sbin/freeradius");
+    public static final String SECRET = "of-the-test";
 
     private static final int TIMEOUT_SECONDS = 60;
     private static final List<String> RULE_TABLES =
@@ -38,7 +38,7 @@ final class SourceSite implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
 
-    SourceSite(Path directory, List<String> lines) throws IOException {
+    public SourceSite(Path directory, List<String> lines) throws IOException {
         this.directory = Files.createDirectories(directory).toAbsolutePath();
         this.lines = lines;
         try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
@@ -101,6 +101,10 @@ final class SourceSite implements AutoCloseable {
                                 "mikrotik")
                         .map(name -> "$INCLUDE /usr/share/freeradius/dictionary." + name)
                         .toList());
+    }
+
+    public int port() {
+        return port;
     }
 
     Path directory() {
