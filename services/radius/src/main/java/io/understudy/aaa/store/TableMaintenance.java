@@ -1,5 +1,6 @@
 package io.understudy.aaa.store;
 
+import io.understudy.aaa.search.SearchFunctions;
 import io.understudy.part.secret.CommandMask;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
@@ -25,6 +26,9 @@ public final class TableMaintenance {
     /** Commands per run; limits the load that a large log causes. */
     private static final int BATCH = 5_000;
 
+    /** Runs between two attempts to update the {@link SearchFunctions}. */
+    private static final int RETRY_RUNS = 10;
+
     private final WritableCopy copy;
     private final Optional<SealedSecrets> secrets;
     private final SecretEncryption encryption;
@@ -34,6 +38,8 @@ public final class TableMaintenance {
     private long lastCommand;
     private boolean accountsReported;
     private boolean indexed;
+    private boolean functionsUpdated;
+    private int runsUntilUpdate;
     private boolean failing;
 
     public TableMaintenance(
@@ -53,6 +59,7 @@ public final class TableMaintenance {
                 policyVersion = -1;
                 lastCommand = 0;
                 indexed = false;
+                functionsUpdated = false;
             }
             maskCommands();
             convertSecrets();
@@ -64,6 +71,10 @@ public final class TableMaintenance {
             if (!indexed) {
                 UserIndexes.create(connection);
                 indexed = true;
+            }
+            if (!functionsUpdated && --runsUntilUpdate < 0) {
+                functionsUpdated = SearchFunctions.update(connection);
+                runsUntilUpdate = functionsUpdated ? 0 : RETRY_RUNS;
             }
             failing = false;
         } catch (SQLException e) {
