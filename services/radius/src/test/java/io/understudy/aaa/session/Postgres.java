@@ -115,6 +115,10 @@ public final class Postgres implements AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(300);
     }
 
+    public long pid() {
+        return server.pid();
+    }
+
     public PartDatabase place() {
         return new PartDatabase("127.0.0.1:" + port, "radius", "radius", "", "test");
     }
