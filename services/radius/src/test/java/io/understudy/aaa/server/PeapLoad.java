@@ -34,15 +34,16 @@ final class PeapLoad {
                                         "-p" + port,
                                         "-s" + BenchmarkServers.SECRET,
                                         "-r" + (loginsPerClient - 1),
-                                        "-t120")
+                                        "-t300")
                                 .directory(directory.toFile())
                                 .redirectErrorStream(true)
                                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                                 .start());
             }
             for (Process client : clients) {
-                if (client.waitFor() != 0) {
-                    throw new IOException("a PEAP login at port " + port + " failed");
+                int status = client.waitFor();
+                if (status != 0) {
+                    throw new IOException("eapol_test for port " + port + " ended with " + status);
                 }
             }
         } finally {
