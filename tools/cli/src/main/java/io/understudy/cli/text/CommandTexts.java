@@ -26,6 +26,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-totp",
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-quotas",
+                    "io.understudy.cli.text.messages-compare",
                     "io.understudy.cli.text.messages-hosts",
                     "io.understudy.cli.text.messages-publish",
                     "io.understudy.cli.text.messages-databases",
