@@ -9,17 +9,18 @@ import { badge, cell, head } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { ServerOrder, sortable } from "../page/sorting.js";
 import { minute, number, t } from "../page/text.js";
+import { deviceGroups } from "./devicegroups.js";
 
 const SIGNED = ["auto", "yes", "no"];
-const model = { text: new URLSearchParams(location.search).get("find") ?? "", devices: null, total: 0, next: "", silent: null, problem: null };
+const model = { text: new URLSearchParams(location.search).get("find") ?? "", devices: null, groups: [], total: 0, next: "", silent: null, problem: null };
 const order = new ServerOrder({ "aaa.name": "name", "aaa.address": "address" }, "name", () => act(() => read()));
 
 async function read(after = "") {
   const { text } = model;
   const sort = order.parameter(after);
-  const page = await ask(query("aaa/devices", { text, sort, after, limit: 50 }), {}, 20000);
+  const [page, groups] = await Promise.all([ask(query("aaa/devices", { text, sort, after, limit: 50 }), {}, 20000), ask("aaa/device-groups", {}, 20000)]);
   if (text === model.text && order.accept(sort, after)) {
-    Object.assign(model, { devices: after ? [...model.devices, ...page.devices] : page.devices, total: page.total, next: page.next });
+    Object.assign(model, { devices: after ? [...model.devices, ...page.devices] : page.devices, total: page.total, next: page.next, groups });
   }
   await readSheets("aaa", "devices");
 }
@@ -67,7 +68,7 @@ function draw() {
     h("form", { id: "search", class: "card find", role: "search", "aria-label": t("aaa.devices") },
       h("label", {}, h("span", {}, t("aaa.find-device")), h("input", { type: "search", id: "find", value: model.text })),
       h("button", { type: "submit" }, t("aaa.search"))),
-    ...(model.devices ? [devices(), may("aaa.devices.change") && sheets("aaa", "devices", act, read)] : []),
+    ...(model.devices ? [devices(), deviceGroups(model.groups, again), may("aaa.devices.change") && sheets("aaa", "devices", act, read)] : []),
   ] : []).filter(Boolean));
 }
 

@@ -8,6 +8,7 @@ import { ask, isSignedIn } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
 import { ServerOrder, sortable } from "../page/sorting.js";
 import { both, bytes, clock, duration, minute, number, t } from "../page/text.js";
+import { openExplanation } from "./explanation.js";
 import { inShort, inWords } from "./reasons.js";
 import { openUser } from "./userform.js";
 
@@ -96,7 +97,7 @@ function tries(logins, titled, withUser) {
     logins.length === 0 ? h("p", {}, t("aaa.nobody-refused")) : h("table", {},
       head(...["aaa.when", withUser && "aaa.user", "aaa.answer", "aaa.device", "aaa.node"].filter(Boolean)),
       h("tbody", {}, logins.map((one) => h("tr", { "data-key": `l${one.id}` },
-        cell("aaa.when", clock(one.at)), withUser && cell("aaa.user", who(one.user)), cell("aaa.answer", answer(one)),
+        cell("aaa.when", clock(one.at)), withUser && cell("aaa.user", who(one.user)), cell("aaa.answer", h("div", {}, answer(one), h("div", {}, h("button", { type: "button", class: "who-is", "data-explain": one.id }, t("policy.explain"))))),
         cell("aaa.device", place(one)), cell("aaa.node", one.node ?? "–"))))));
 }
 
@@ -216,11 +217,13 @@ function endSession({ id, user, device }) {
 }
 
 document.addEventListener("click", (event) => {
-  const { find: wanted, what, mend: focus, end } = event.target.closest("button")?.dataset ?? {};
+  const { find: wanted, what, mend: focus, end, explain } = event.target.closest("button")?.dataset ?? {};
   if (wanted !== undefined) {
     find(wanted);
   } else if (what === "more") {
     act(more);
+  } else if (explain) {
+    act(() => openExplanation(Number(explain)));
   } else if (focus) {
     mend(focus);
   } else if (end) {

@@ -9,6 +9,7 @@ import { cell, head, sign } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
 import { ServerOrder, sortable } from "../page/sorting.js";
 import { minute, number, t } from "../page/text.js";
+import { openAttributes } from "./attributes.js";
 import { pathOf } from "./paths.js";
 import { openUser } from "./userform.js";
 
@@ -66,11 +67,12 @@ function users() {
   return h("section", { class: "card", "aria-label": t("aaa.users") },
     h("h2", {}, t("aaa.users-count", { count: number(model.total) })),
     model.users.length === 0 ? h("p", {}, t(model.text || model.guests || model.unverified ? "aaa.no-user-fits" : "aaa.no-users")) : sortable(h("table", {},
-      head("aaa.name", "aaa.groups", "aaa.state", "aaa.policy", ...(change ? ["aaa.do"] : [])),
+      head("aaa.name", "aaa.groups", "aaa.state", "aaa.policy", "aaa.do"),
       h("tbody", {}, model.users.map((one) => h("tr", {},
         cell("aaa.name", one.name, (one.note || one.host) && h("div", { class: "label" }, [one.note, one.host && t("aaa.guest-of", { host: one.host })].filter(Boolean).join(" · "))),
         cell("aaa.groups", one.groups.join(", ") || "–"), cell("aaa.state", state(one)), cell("aaa.policy", rules(one)),
-        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.name), button("aaa.remove", "remove", one.name))))))), order),
+        cell("aaa.do", h("div", { class: "deeds" }, change && button("aaa.change", "change", one.name),
+          button("policy.attributes", "user-attributes", one.name), change && button("aaa.remove", "remove", one.name))))))), order),
     h("p", { class: "actions" }, change && [button("aaa.add", "add", "", "main"), button("aaa.guest", "guest")],
       model.next && button("aaa.more", "more"), change && model.total > 0 && button("aaa.export", "export")));
 }
@@ -84,7 +86,7 @@ function groups() {
       h("tbody", {}, model.groups.map((one) => h("tr", {},
         cell("aaa.name", one.name, one.others.length > 0 && h("div", { class: "label" }, one.others.join("; "))),
         cell("aaa.members", number(one.members)), cell("aaa.policy", rules(one)),
-        cell("aaa.do", may("aaa.users.change") ? button("aaa.change", "group", one.name) : "–")))))),
+        cell("aaa.do", h("div", { class: "deeds" }, may("aaa.users.change") && button("aaa.change", "group", one.name), button("policy.attributes", "group-attributes", one.name)))))))),
     may("aaa.users.change") && h("p", { class: "actions" }, button("aaa.add-group", "group")));
 }
 
@@ -118,6 +120,8 @@ async function act(work) {
 
 const again = () => act(() => read());
 
+const showAttributes = (kind, name) => openAttributes(kind, name, again).catch((failed) => act(() => Promise.reject(failed)));
+
 function remove(name) {
   form(t("aaa.remove-title", { name }), [h("p", {}, t("aaa.remove-why"))], t("aaa.remove"), async () => {
     await send("DELETE", pathOf("user", name));
@@ -148,6 +152,7 @@ document.addEventListener("click", (event) => {
     add: () => openUser({ done: again }), guest: () => openUser({ guest: true, done: again }),
     change: () => openUser({ user: model.users.find((one) => one.name === name), done: again }),
     remove: () => remove(name), group: () => openGroup(name), more: () => act(() => read(model.next)),
+    "user-attributes": () => showAttributes("user", name), "group-attributes": () => showAttributes("group", name),
     unverified: () => { model.unverified = !model.unverified; again(); },
     export: () => act(() => save("aaa/users", "users.csv")),
   })[what]?.();

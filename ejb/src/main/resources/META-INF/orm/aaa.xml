@@ -7,5 +7,6 @@
   <entity class="io.understudy.ejb.aaa.user.UserProfile"/>
   <entity class="io.understudy.ejb.aaa.group.GroupCheck"/>
   <entity class="io.understudy.ejb.aaa.group.GroupReply"/>
+  <entity class="io.understudy.ejb.aaa.devicegroup.DeviceGroupEntity"/>
   <entity class="io.understudy.ejb.aaa.nas.Nas"/>
 </entity-mappings>

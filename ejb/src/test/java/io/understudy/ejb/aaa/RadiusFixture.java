@@ -19,6 +19,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -65,7 +66,7 @@ public final class RadiusFixture implements AutoCloseable {
     }
 
     /** Starts the daemon on loopback. It replaces the registration with its own. */
-    public void startDaemon() throws IOException {
+    public void startDaemon(String... moreSettings) throws IOException {
         Path settings = run.resolve("radius.properties");
         try (DatagramSocket logins = new DatagramSocket(0, InetAddress.getLoopbackAddress());
                 DatagramSocket accounting =
@@ -82,6 +83,7 @@ public final class RadiusFixture implements AutoCloseable {
                             "database.name=" + database().database(),
                             "database.user=" + database().user()));
         }
+        Files.write(settings, List.of(moreSettings), StandardOpenOption.APPEND);
         Map<String, String> node = Map.of("UNDERSTUDY_STATE_FILE", run.resolve("state").toString());
         daemon = new RadiusServer(RadiusSettings.read(settings, node, "host"), Clock.system(ZONE));
     }

@@ -36,6 +36,7 @@ public final class Messages {
                     "-databases",
                     "-presence",
                     "-radius",
+                    "-policy",
                     "-hosts",
                     "-moves",
                     "-alarms",

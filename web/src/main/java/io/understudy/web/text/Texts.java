@@ -34,6 +34,7 @@ public final class Texts {
                     "texts",
                     "/io/understudy/web/part/texts",
                     "/io/understudy/web/aaa/texts",
+                    "/io/understudy/web/policy/texts",
                     "/io/understudy/web/devices/texts",
                     "/io/understudy/web/licences/texts",
                     "/io/understudy/web/presence/texts",

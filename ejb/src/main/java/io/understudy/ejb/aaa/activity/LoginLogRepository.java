@@ -10,6 +10,7 @@ import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports on {@code radpostauth}, the authentication log that the daemons write. */
 @ApplicationScoped
@@ -41,6 +42,25 @@ public class LoginLogRepository {
                 .append(rejectedOnly ? "AND reply = 'Access-Reject'" : "")
                 .page("authdate", "id", after, limit)
                 .list(entityManager, LoginLogRepository::entry);
+    }
+
+    /** Returns an entry of the last 30 days. */
+    public Optional<LoginEntry> findById(long id) throws ServiceException {
+        return ReportQuery.of(ENTRIES)
+                .append("id = ?", id)
+                .list(entityManager, LoginLogRepository::entry)
+                .stream()
+                .findFirst();
+    }
+
+    /** Returns the JSON that was recorded with a rejection. The column may not exist yet. */
+    public Optional<String> findExplanation(long id) throws ServiceException {
+        return ReportQuery.of(
+                        "SELECT to_jsonb(p) ->> 'explanation' FROM radpostauth p WHERE id = ?", id)
+                .list(entityManager, row -> Optional.ofNullable(row.getString(1)))
+                .stream()
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** Counts the accepted or the rejected logins of the last 24 hours. */

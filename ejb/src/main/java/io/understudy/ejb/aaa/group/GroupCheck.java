@@ -16,7 +16,7 @@ public class GroupCheck extends RuleEntity {
     /** For JPA. */
     protected GroupCheck() {}
 
-    GroupCheck(String groupname, AttributeRule rule) {
+    public GroupCheck(String groupname, AttributeRule rule) {
         super(groupname, rule);
     }
 }

@@ -16,7 +16,7 @@ public class GroupReply extends RuleEntity {
     /** For JPA. */
     protected GroupReply() {}
 
-    GroupReply(String groupname, AttributeRule rule) {
+    public GroupReply(String groupname, AttributeRule rule) {
         super(groupname, rule);
     }
 }

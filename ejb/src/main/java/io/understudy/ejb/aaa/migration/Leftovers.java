@@ -50,6 +50,7 @@ final class Leftovers {
                 List.of(
                         MigrationTable.NAS,
                         MigrationTable.GROUP,
+                        MigrationTable.DEVICE_GROUP,
                         MigrationTable.USER,
                         MigrationTable.RADIPPOOL)) {
             origins.forEachGone(

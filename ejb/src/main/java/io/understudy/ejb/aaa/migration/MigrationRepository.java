@@ -28,6 +28,7 @@ final class MigrationRepository {
     private static final List<String> USER_TABLES =
             List.of("radcheck", "radreply", "radusergroup", "understudy_user");
     private static final List<String> GROUP_TABLES = List.of("radgroupcheck", "radgroupreply");
+    private static final List<String> DEVICE_GROUP_TABLES = List.of("understudy_device_group");
 
     /** The position of a rule's value, and of a client's secret. */
     private static final int SECRET = 3;
@@ -36,12 +37,14 @@ final class MigrationRepository {
     private final Optional<SealedSecrets> cipher;
     private final NasAddresses clients;
     private final OriginRepository origins;
+    private final DeviceGroupImport deviceGroups;
 
     MigrationRepository(Connection connection, Optional<SealedSecrets> cipher) throws SQLException {
         this.connection = connection;
         this.cipher = cipher;
         this.clients = NasAddresses.read(connection);
         this.origins = new OriginRepository(connection);
+        this.deviceGroups = new DeviceGroupImport(connection);
     }
 
     OriginRepository origins() {
@@ -58,6 +61,8 @@ final class MigrationRepository {
                                 switch (table) {
                                     case USER -> find(USER_TABLES, "username", spellings(rows));
                                     case GROUP -> find(GROUP_TABLES, "groupname", keys(rows));
+                                    case DEVICE_GROUP ->
+                                            find(DEVICE_GROUP_TABLES, "name", keys(rows));
                                     case NAS ->
                                             keys(rows).stream()
                                                     .filter(
@@ -89,6 +94,12 @@ final class MigrationRepository {
                                         GROUP_TABLES,
                                         "groupname",
                                         replaces ? keys(rows) : List.of());
+                        case DEVICE_GROUP -> {
+                            delete(DEVICE_GROUP_TABLES, "name", keys(rows));
+                            deviceGroups.declare(rows);
+                        }
+                        case DEVICE_GROUP_DEVICE -> deviceGroups.append("devices", rows);
+                        case DEVICE_GROUP_CONDITION -> deviceGroups.append("conditions", rows);
                         case RADCHECK -> storeChecks(rows);
                         case RADREPLY, RADGROUPCHECK, RADGROUPREPLY, RADUSERGROUP ->
                                 insert(table, rows, "");
@@ -111,6 +122,7 @@ final class MigrationRepository {
                             clientId(address).orElse(-1L));
                 }
             }
+            case DEVICE_GROUP -> delete(DEVICE_GROUP_TABLES, "name", keys(names));
             case RADIPPOOL ->
                     ManyRows.execute(
                             connection,

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Loads and saves the check and reply attributes of users and groups. */
 @ApplicationScoped
@@ -54,6 +55,29 @@ public class RuleRepository {
         entityManager.flush();
         for (AttributeRule rule : missing) {
             entityManager.persist(constructor.apply(owner, rule));
+            entityManager.flush();
+        }
+    }
+
+    /**
+     * Replaces stored rows with rules in a given order. IDs order the rows, so those after the
+     * first new one are written again.
+     */
+    public void replaceInOrder(
+            List<? extends RuleEntity> stored,
+            List<AttributeRule> rules,
+            Function<AttributeRule, RuleEntity> constructor) {
+        int kept = 0;
+        for (RuleEntity row : stored) {
+            if (kept < rules.size() && row.rule().equals(rules.get(kept))) {
+                kept++;
+            } else {
+                entityManager.remove(row);
+            }
+        }
+        entityManager.flush();
+        for (AttributeRule rule : rules.subList(kept, rules.size())) {
+            entityManager.persist(constructor.apply(rule));
             entityManager.flush();
         }
     }

@@ -16,7 +16,7 @@ public class UserCheck extends RuleEntity {
     /** For JPA. */
     protected UserCheck() {}
 
-    UserCheck(String username, AttributeRule rule) {
+    public UserCheck(String username, AttributeRule rule) {
         super(username, rule);
     }
 }

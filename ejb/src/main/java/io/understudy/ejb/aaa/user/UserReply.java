@@ -16,7 +16,7 @@ public class UserReply extends RuleEntity {
     /** For JPA. */
     protected UserReply() {}
 
-    UserReply(String username, AttributeRule rule) {
+    public UserReply(String username, AttributeRule rule) {
         super(username, rule);
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.aaa.control;
 
+import io.understudy.aaa.explanation.LoginReplay;
 import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.login.LoginReasons;
 import io.understudy.aaa.login.LoginVerdict;
@@ -15,6 +16,8 @@ import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.AttributeMask;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.view.ReplayOutcome;
+import io.understudy.aaa.view.ReplayRequest;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
 import io.understudy.part.control.ServiceException;
@@ -80,6 +83,10 @@ final class LoginTester {
         } catch (MalformedPacketException e) {
             throw new IllegalStateException("what this server writes it can read", e);
         }
+    }
+
+    ReplayOutcome replay(ReplayRequest login, Policy policy) throws ServiceException {
+        return LoginReplay.run(login, policy, logins);
     }
 
     private static String shown(Attribute attribute) {

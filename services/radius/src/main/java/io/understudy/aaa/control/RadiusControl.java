@@ -3,6 +3,7 @@ package io.understudy.aaa.control;
 import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.view.RadiusStatistics;
+import io.understudy.aaa.view.ReplayRequest;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
 import io.understudy.part.control.ControlRoutes;
@@ -18,6 +19,9 @@ public final class RadiusControl implements ControlRoutes {
 
     /** The path to which a {@link TrialLogin} is posted. */
     public static final String TEST_LOGIN = "trial";
+
+    /** The path to which a {@link ReplayRequest} is posted. */
+    public static final String REPLAY = "replay";
 
     /** The path of the {@link RadiusStatistics}. */
     public static final String STATISTICS = "statistics";
@@ -60,6 +64,9 @@ public final class RadiusControl implements ControlRoutes {
         if (method.equals("GET") && path.equals(STATISTICS)) {
             return Optional.of(request -> statistics.get());
         }
+        if (method.equals("POST") && path.equals(REPLAY)) {
+            return Optional.of(request -> tester.replay(request.as(ReplayRequest.class), loaded()));
+        }
         return method.equals("POST") && path.equals(TEST_LOGIN)
                 ? Optional.of(request -> test(request.as(TrialLogin.class)))
                 : Optional.empty();
@@ -74,10 +81,14 @@ public final class RadiusControl implements ControlRoutes {
                 || login.station() != null && login.station().length() > MAX_NAME_LENGTH) {
             throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "aaa-trial-long");
         }
+        return tester.decide(login, loaded());
+    }
+
+    private Policy loaded() throws ServiceException {
         Optional<Policy> current = policy.get();
         if (current.isEmpty()) {
             throw new ServiceException(ServiceException.Kind.PART_SILENT, "aaa-no-users");
         }
-        return tester.decide(login, current.get());
+        return current.get();
     }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param port of the device
  * @param rule the row that decided
  * @param node the server that answered
+ * @param explanation the rules that a rejected login reached, as JSON; empty if not recorded
  */
 public record LoginRecord(
         Instant at,
@@ -33,9 +34,32 @@ public record LoginRecord(
         String port,
         String why,
         String rule,
-        String node) {
+        String node,
+        String explanation) {
 
     private static final byte KIND = 2;
+
+    /** Creates a record without an explanation. */
+    public LoginRecord(
+            Instant at,
+            boolean accepted,
+            String user,
+            String method,
+            String station,
+            String device,
+            String address,
+            String port,
+            String why,
+            String rule,
+            String node) {
+        this(at, accepted, user, method, station, device, address, port, why, rule, node, "");
+    }
+
+    /** Returns this record with an explanation. */
+    public LoginRecord withExplanation(String json) {
+        return new LoginRecord(
+                at, accepted, user, method, station, device, address, port, why, rule, node, json);
+    }
 
     /** Reads a record of the journal; empty if it is of another kind. */
     public static Optional<LoginRecord> read(byte[] bytes) {
@@ -56,7 +80,8 @@ public record LoginRecord(
                             in.readUTF(),
                             in.readUTF(),
                             in.readUTF(),
-                            in.readUTF()));
+                            in.readUTF(),
+                            in.available() > 0 ? in.readUTF() : ""));
         } catch (IOException e) {
             throw new UncheckedIOException("only whole records are written", e);
         }
@@ -72,6 +97,10 @@ public record LoginRecord(
             for (String text :
                     new String[] {user, method, station, device, address, port, why, rule, node}) {
                 out.writeUTF(text);
+            }
+            // An earlier release ignores what follows.
+            if (!explanation.isEmpty()) {
+                out.writeUTF(explanation);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("memory takes everything", e);

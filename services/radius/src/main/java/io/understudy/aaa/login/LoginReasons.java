@@ -59,6 +59,10 @@ public final class LoginReasons {
                     new Sentence("NO_POOL", 6, ".*; the IP pool (?<name>.*) is not in radippool"),
                     new Sentence(
                             "NEEDS_DATABASE", 4, "time quotas and IP pools need a database: .*"),
+                    new Sentence(
+                            "DEVICE_GROUP",
+                            4,
+                            "the device group (?<name>.*) does not admit this user"),
                     new Sentence("ENDED", 4, "(?<name>.*) has ended on (?<at>\\S+)"),
                     new Sentence("TIMES", 4, "(?<name>.*) may log in at (?<times>.*) only"),
                     new Sentence(

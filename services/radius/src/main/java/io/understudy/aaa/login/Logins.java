@@ -51,7 +51,8 @@ public final class Logins {
         return directory.filter(users -> !policy.isForeign(name) && policy.isStranger(name));
     }
 
-    private Optional<DirectoryUsers> directoryOf(Packet request, Policy policy) {
+    /** Returns the directory if the user of a request is to be looked for there. */
+    public Optional<DirectoryUsers> directoryOf(Packet request, Policy policy) {
         return MacLogin.candidate(request).filter(MacLogin::isConfirmedByDevice).isPresent()
                 ? Optional.empty()
                 : directoryOf(request.text(Attribute.USER_NAME), policy);

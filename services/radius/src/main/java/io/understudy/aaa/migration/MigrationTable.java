@@ -25,6 +25,10 @@ public enum MigrationTable {
     USER(required("username", Type.NAME)),
     /** Declares a group, once and before its rules. */
     GROUP(required("groupname", Type.NAME)),
+    /** Declares a device group, once and before its lines. The order of these rows counts. */
+    DEVICE_GROUP(required("name", Type.NAME)),
+    DEVICE_GROUP_DEVICE(required("name", Type.NAME), required("line", Type.TEXT)),
+    DEVICE_GROUP_CONDITION(required("name", Type.NAME), required("line", Type.TEXT)),
     RADCHECK(rule("username")),
     RADREPLY(rule("username")),
     RADGROUPCHECK(rule("groupname")),
@@ -81,6 +85,7 @@ public enum MigrationTable {
 
     public static final String FROM_USERS = "users";
     public static final String FROM_CLIENTS = "clients";
+    public static final String FROM_HUNTGROUPS = "huntgroups";
     public static final String FROM_DATABASE = "database";
     public static final String FROM_CONFIGURATION = "configuration";
 

@@ -83,6 +83,11 @@ public final class Dictionary {
         return current.named(name).or(() -> numeric(name)).or(() -> complete().named(name));
     }
 
+    /** Returns the attributes of all dictionaries. */
+    public static List<Entry> all() {
+        return complete().entries();
+    }
+
     /** Returns whether every installation knows this name. */
     public static boolean isBuiltIn(String name) {
         return BUILT_IN.named(name).isPresent();

@@ -4,6 +4,7 @@ import io.understudy.aaa.packet.Dictionary.Entry;
 import io.understudy.aaa.packet.Dictionary.Kind;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,10 @@ final class DictionaryTable {
 
     Optional<Entry> find(int vendor, int type) {
         return Optional.ofNullable(byNumber.get(key(vendor, type)));
+    }
+
+    List<Entry> entries() {
+        return List.copyOf(byName.values());
     }
 
     void addVendor(String name, Vendor vendor) {

@@ -21,6 +21,7 @@ public final class AttributeMask {
             Set.of(
                     "client-ip-address",
                     "current-time",
+                    "huntgroup-name",
                     "packet-src-ip-address",
                     "packet-src-ipv6-address",
                     "realm",

@@ -39,6 +39,7 @@ final class Evaluation {
     }
 
     void apply(RuleSet rules) {
+        request.trace().applied(rules);
         reply.nextSet();
         current = rules;
         rules.actions().forEach(action -> action.accept(this));

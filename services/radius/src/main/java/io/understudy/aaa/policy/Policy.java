@@ -1,5 +1,6 @@
 package io.understudy.aaa.policy;
 
+import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.PolicyTables.AttributeRow;
 import io.understudy.aaa.policy.PolicyTables.MemberRow;
@@ -12,17 +13,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An immutable snapshot of who may log in from where. The entries of an imported {@code users} file
- * apply first, then the user's rules, those of its groups, and those of its profile's groups.
+ * An immutable snapshot of who may log in from where. The device group applies first, then the
+ * entries of an imported {@code users} file, the user's rules, those of its groups, and those of
+ * its profile's groups.
  */
 public final class Policy {
     private static final String FOREIGN_REALM =
             "the realm of this name is not in " + RadiusKeys.REALMS;
 
     private final Devices devices;
+    private final DeviceGroups deviceGroups;
+    private final RuleTrace trace;
     private final UserTable users;
     private final GroupRules groups;
     private final RuleCompiler compiler;
@@ -43,16 +48,25 @@ public final class Policy {
     public Policy(PolicyTables tables, ZoneId zone, PolicyOptions options) {
         this.zone = zone;
         this.options = options;
-        compiler = new RuleCompiler(zone);
+        compiler =
+                new RuleCompiler(
+                        zone,
+                        tables.deviceGroups().stream()
+                                .map(group -> RuleSupport.huntgroupName(group.name()))
+                                .collect(Collectors.toSet()));
         problems = new ArrayList<>();
+        trace = RuleTrace.NONE;
+        deviceGroups = new DeviceGroups(tables.deviceGroups(), problems);
         devices = new Devices(tables.nas(), problems);
         users = UserTable.of(tables);
         users.forEach(rows -> problems.addAll(problemsOf(rows)));
         groups = new GroupRules(tables, compiler, problem -> problems.add(problem.message()));
     }
 
-    private Policy(Policy base, UserTable users) {
+    private Policy(Policy base, UserTable users, RuleTrace trace) {
         this.users = users;
+        this.trace = trace;
+        deviceGroups = base.deviceGroups;
         zone = base.zone;
         options = base.options;
         compiler = base.compiler;
@@ -63,7 +77,12 @@ public final class Policy {
 
     /** Returns the same devices and groups with other users, in constant time. */
     public Policy withUsers(UserTable others) {
-        return new Policy(this, others);
+        return new Policy(this, others, trace);
+    }
+
+    /** Returns the same policy for one login, noting the rules that it reaches. */
+    public Policy traced(RuleTrace login) {
+        return new Policy(this, users, login);
     }
 
     /** Returns a user's rows that cannot be applied, each with the reason. */
@@ -141,7 +160,12 @@ public final class Policy {
                     "");
         }
         Optional<UserRows> rows = find(name);
-        Evaluation login = begin(request, groupsOf(rows), now);
+        Arrival arrival =
+                arrive(rows.map(UserRows::name).orElse(name), request, groupsOf(rows), now);
+        if (arrival.refusal().isPresent()) {
+            return arrival.refusal().get();
+        }
+        Evaluation login = new Evaluation(arrival.request());
         if (rows.isEmpty()) {
             // ANN must not get past the rows of ann, which MariaDB would have found.
             if (!groups.defaults().isEmpty() && !isStranger(name)) {
@@ -212,7 +236,11 @@ public final class Policy {
      * them has to apply: else a misspelt name or a failed check would let in without any rule.
      */
     public Ruling ruleOnMember(List<String> groupsOfUser, Packet request, Instant now) {
-        Evaluation login = begin(request, groupsOfUser, now);
+        Arrival arrival = arrive(request.text(Attribute.USER_NAME), request, groupsOfUser, now);
+        if (arrival.refusal().isPresent()) {
+            return arrival.refusal().get();
+        }
+        Evaluation login = new Evaluation(arrival.request());
         List<RuleSet> sets = groups.named(groupsOfUser);
         if (sets.isEmpty()) {
             return Ruling.refused(
@@ -222,7 +250,7 @@ public final class Policy {
             return sets.get(0).failedCheck(login.request()).orElseThrow().reject(login.request());
         }
         // DEFAULT entries can reject such a user, but their rights are not meant for visitors.
-        Evaluation entries = begin(request, groupsOfUser, now);
+        Evaluation entries = new Evaluation(arrival.request());
         groups.applyEntries(Optional.empty(), entries);
         Ruling byEntries = entries.result();
         if (byEntries.refusal().isPresent()) {
@@ -232,9 +260,32 @@ public final class Policy {
         return login.result();
     }
 
-    private Evaluation begin(Packet request, List<String> groupsOfUser, Instant now) {
-        return new Evaluation(
-                new RuleRequest(request, options.realms(), groupsOfUser, now.atZone(zone)));
+    /** Returns the rejection of a visitor without a group, if the device group has one. */
+    public Optional<Ruling> refuseVisitor(Packet request, Instant now) {
+        return arrive(request.text(Attribute.USER_NAME), request, List.of(), now).refusal();
+    }
+
+    /** A request with its device group, and that group's rejection of the user. */
+    private record Arrival(RuleRequest request, Optional<Ruling> refusal) {}
+
+    private Arrival arrive(String user, Packet packet, List<String> groupsOfUser, Instant now) {
+        RuleRequest plain =
+                new RuleRequest(
+                        packet,
+                        options.realms(),
+                        groupsOfUser,
+                        now.atZone(zone),
+                        Optional.empty(),
+                        trace);
+        Optional<DeviceGroups.Match> match = deviceGroups.find(plain);
+        Arrival arrival =
+                match.isEmpty()
+                        ? new Arrival(plain, Optional.empty())
+                        : new Arrival(
+                                plain.atDeviceGroup(match.get().group().value()),
+                                match.get().refusal(user, plain));
+        trace.begin(arrival.request(), match, arrival.refusal().isEmpty());
+        return arrival;
     }
 
     private void applyGroupsAndProfile(Evaluation login) {

@@ -1,8 +1,10 @@
 package io.understudy.aaa.policy;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The rows from which a policy is made, under the names that FreeRADIUS gives its tables and
@@ -14,6 +16,7 @@ import java.util.List;
  * @param radusergroup who is in which group
  * @param radgroupcheck what must hold for a group to count
  * @param radgroupreply what the device of a group's user is told
+ * @param deviceGroups in their order; left out of JSON if empty, for earlier releases
  */
 public record PolicyTables(
         @JsonProperty("nas") List<DeviceRow> nas,
@@ -21,7 +24,9 @@ public record PolicyTables(
         @JsonProperty("radreply") List<AttributeRow> radreply,
         @JsonProperty("radusergroup") List<MemberRow> radusergroup,
         @JsonProperty("radgroupcheck") List<AttributeRow> radgroupcheck,
-        @JsonProperty("radgroupreply") List<AttributeRow> radgroupreply) {
+        @JsonProperty("radgroupreply") List<AttributeRow> radgroupreply,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonProperty("devicegroups")
+                List<DeviceGroupRow> deviceGroups) {
 
     public PolicyTables {
         nas = orNone(nas);
@@ -30,6 +35,18 @@ public record PolicyTables(
         radusergroup = orNone(radusergroup);
         radgroupcheck = orNone(radgroupcheck);
         radgroupreply = orNone(radgroupreply);
+        deviceGroups = orNone(deviceGroups);
+    }
+
+    /** Creates tables without device groups. */
+    public PolicyTables(
+            List<DeviceRow> nas,
+            List<AttributeRow> radcheck,
+            List<AttributeRow> radreply,
+            List<MemberRow> radusergroup,
+            List<AttributeRow> radgroupcheck,
+            List<AttributeRow> radgroupreply) {
+        this(nas, radcheck, radreply, radusergroup, radgroupcheck, radgroupreply, null);
     }
 
     private static <T> List<T> orNone(List<T> rows) {
@@ -55,6 +72,33 @@ public record PolicyTables(
 
         public DeviceRow(int id, String nasname, String shortname, String secret, String demand) {
             this(id, nasname, shortname, secret, demand, null);
+        }
+    }
+
+    /**
+     * A device group. If it lists users, groups or conditions, a login must match one of them.
+     *
+     * @param devices each an address, a range, or a {@link ConditionLine}
+     * @param conditions each a {@link ConditionLine}
+     */
+    public record DeviceGroupRow(
+            @JsonProperty("name") String name,
+            @JsonProperty("devices") List<String> devices,
+            @JsonProperty("users") List<String> users,
+            @JsonProperty("groups") List<String> groups,
+            @JsonProperty("conditions") List<String> conditions) {
+
+        public DeviceGroupRow {
+            Objects.requireNonNull(name, "a device group needs a name");
+            devices = orNone(devices);
+            users = orNone(users);
+            groups = orNone(groups);
+            conditions = orNone(conditions);
+        }
+
+        /** Returns whether it admits only some logins. */
+        public boolean restricts() {
+            return !users.isEmpty() || !groups.isEmpty() || !conditions.isEmpty();
         }
     }
 

@@ -33,6 +33,7 @@ record RequestField(
                     statedOrSource(Dictionary.of(Attribute.NAS_IPV6_ADDRESS), 16);
             case "realm" -> text(name, request -> request.localRealm().stream());
             case "stripped-user-name" -> text(name, request -> request.strippedName().stream());
+            case "huntgroup-name" -> text(name, request -> request.deviceGroup().stream());
             case "sql-group" -> text(name, request -> request.groups().stream());
             default -> attribute(name);
         };

@@ -19,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Compiles rows into rule sets. A row that cannot be applied rejects the logins that it concerns,
@@ -60,6 +61,7 @@ final class RuleCompiler {
     private static final Set<String> SETTING = Set.of(":=", "+=", "=", "==", "");
 
     private final ZoneId zone;
+    private final Set<String> deviceGroups;
     private final BoundedCache<Item, Condition> conditions = new BoundedCache<>();
     private final BoundedCache<Item, ReplyItem> replies = new BoundedCache<>();
     private final BoundedCache<String, LoginTimes> loginTimes = new BoundedCache<>();
@@ -95,8 +97,15 @@ final class RuleCompiler {
         }
     }
 
-    RuleCompiler(ZoneId zone) {
+    /** Creates a compiler for a site where {@code Huntgroup-Name} can have these values. */
+    RuleCompiler(ZoneId zone, Set<String> deviceGroups) {
         this.zone = zone;
+        this.deviceGroups = deviceGroups;
+    }
+
+    /** Returns the attributes that instruct the server, in lower case. */
+    static Stream<String> controls() {
+        return Stream.concat(CONTROLS.stream(), QUOTAS.keySet().stream());
     }
 
     /** Returns whether an attribute, in lower case, instructs the server and is never sent. */
@@ -123,7 +132,7 @@ final class RuleCompiler {
         for (AttributeRow row : replyRows) {
             set.add(group ? "radgroupreply" : "radreply", row, set::reply);
         }
-        return set.build();
+        return set.build(replyRows);
     }
 
     private final class Builder {
@@ -149,7 +158,7 @@ final class RuleCompiler {
             this.problems = problems;
         }
 
-        RuleSet build() {
+        RuleSet build(List<AttributeRow> replyRows) {
             RuleSet.Kind kind = kind();
             // FreeRADIUS fails on a group's unreadable row before it looks at the conditions.
             boolean unconditional = brokenCheck && group && position.isEmpty();
@@ -163,7 +172,9 @@ final class RuleCompiler {
                     actions,
                     fallThrough,
                     rejects,
-                    exactName);
+                    exactName,
+                    checkRows,
+                    replyRows);
         }
 
         private RuleSet.Kind kind() {
@@ -213,10 +224,24 @@ final class RuleCompiler {
         }
 
         private Check condition(RuleSource source, Item item) {
+            if (item.key().equals("huntgroup-name")) {
+                requireDeviceGroup(item);
+            }
             return new Check(
                     source.rule(),
                     conditions.get(
                             item, row -> Condition.of(row.attribute(), row.op(), row.value())));
+        }
+
+        /** Were a missing group just no match, a restriction for its devices would lapse. */
+        private void requireDeviceGroup(Item item) {
+            Optional<String> name = RuleSupport.namedDeviceGroup(item.op(), item.value());
+            if (name.isPresent() ? !deviceGroups.contains(name.get()) : deviceGroups.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "there is no device group"
+                                + name.map(one -> " '" + one + "'").orElse("")
+                                + "; create it first");
+            }
         }
 
         /**

@@ -12,8 +12,15 @@ import java.util.Optional;
  * A login as the rules see it.
  *
  * @param groups the user's own groups, in order
+ * @param deviceGroup the value of {@code Huntgroup-Name}
  */
-public record RuleRequest(Packet packet, Realms realms, List<String> groups, ZonedDateTime time) {
+public record RuleRequest(
+        Packet packet,
+        Realms realms,
+        List<String> groups,
+        ZonedDateTime time,
+        Optional<String> deviceGroup,
+        RuleTrace trace) {
     /** A vendor and type that no packet can carry. */
     private static final int INTERNAL = -1;
 
@@ -40,9 +47,18 @@ public record RuleRequest(Packet packet, Realms realms, List<String> groups, Zon
         return packet.first(INTERNAL, WITHIN_EAP).isPresent();
     }
 
+    RuleRequest atDeviceGroup(String name) {
+        return new RuleRequest(packet, realms, groups, time, Optional.of(name), trace);
+    }
+
+    /** Returns the source address if it is known. */
+    List<byte[]> source() {
+        return values(INTERNAL, INTERNAL);
+    }
+
     /** Returns the source address if it is known and has this many bytes. */
     List<byte[]> source(int length) {
-        return values(INTERNAL, INTERNAL).stream().filter(bytes -> bytes.length == length).toList();
+        return source().stream().filter(bytes -> bytes.length == length).toList();
     }
 
     List<byte[]> values(int vendor, int type) {

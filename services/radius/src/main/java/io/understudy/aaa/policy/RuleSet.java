@@ -1,5 +1,6 @@
 package io.understudy.aaa.policy;
 
+import io.understudy.aaa.policy.PolicyTables.AttributeRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  * @param fallThrough whether later groups or entries apply too; empty if no row says
  * @param rejects whether it has {@code Auth-Type := Reject}
  * @param exactName the row {@code Exact-User-Name}
+ * @param checkRows the source rows, for explanations
  */
 record RuleSet(
         Kind kind,
@@ -26,7 +28,9 @@ record RuleSet(
         List<Consumer<Evaluation>> actions,
         Optional<Boolean> fallThrough,
         boolean rejects,
-        Optional<RuleSource> exactName) {
+        Optional<RuleSource> exactName,
+        List<AttributeRow> checkRows,
+        List<AttributeRow> replyRows) {
 
     /** Whose rows they are. */
     enum Kind {
@@ -48,6 +52,7 @@ record RuleSet(
     Optional<Check> failedCheck(RuleRequest request) {
         for (Check check : checks) {
             if (!check.condition().test().test(request)) {
+                request.trace().skipped(this, check);
                 return Optional.of(check);
             }
         }

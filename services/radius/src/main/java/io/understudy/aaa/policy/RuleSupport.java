@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Tells an import what the server does with a row. */
+/** Tells an import or an editor what the server does with a row. */
 public final class RuleSupport {
 
     /** The check attribute that gives a user or group its place in a {@code users} file. */
@@ -20,6 +21,9 @@ public final class RuleSupport {
 
     /** The check attribute with which a user logs in only as stored, or with a listed realm. */
     public static final String EXACT_NAME = "Exact-User-Name";
+
+    /** The check attribute that compares the device group of a request. */
+    public static final String DEVICE_GROUP = "Huntgroup-Name";
 
     /** The start of the names of the groups that hold {@code DEFAULT} entries. */
     public static final String DEFAULT_GROUP = "DEFAULT#";
@@ -35,7 +39,38 @@ public final class RuleSupport {
             Pattern.compile(
                     "(?i).*(octets|gigawords|bytes|quota|volume|traffic|(total|recv|xmit)-limit).*");
 
-    private final RuleCompiler compiler = new RuleCompiler(ZoneOffset.UTC);
+    private final RuleCompiler compiler;
+
+    /** Describes a site where {@code Huntgroup-Name} can have these values; the set may grow. */
+    public RuleSupport(Set<String> deviceGroups) {
+        compiler = new RuleCompiler(ZoneOffset.UTC, deviceGroups);
+    }
+
+    /** Returns why a row rejects logins or has no effect, in English. */
+    public Optional<String> anyProblem(
+            boolean group, boolean reply, String attribute, String op, String value) {
+        List<AttributeRow> row = List.of(new AttributeRow(1, "", attribute, op, value));
+        List<RuleCompiler.Problem> found = new ArrayList<>();
+        compiler.compile(group, reply ? List.of() : row, reply ? row : List.of(), found::add);
+        return found.stream().map(RuleCompiler.Problem::cause).findFirst();
+    }
+
+    /** Returns why a line of a device group cannot be applied, in English. */
+    public static Optional<String> lineProblem(String line) {
+        return RequestFilter.of(line).problem();
+    }
+
+    /** Returns a device group's {@code Huntgroup-Name}: its name without a suffix like "#2". */
+    public static String huntgroupName(String deviceGroup) {
+        return deviceGroup.replaceFirst("(?<=.)#\\d+$", "");
+    }
+
+    /** Returns the name that a {@code Huntgroup-Name} row compares, unless it is a pattern. */
+    public static Optional<String> namedDeviceGroup(String op, String value) {
+        return op.matches("[=!:+]?=|") && !RuleValues.isTemplate(value)
+                ? Optional.of(RuleValues.unquote(value))
+                : Optional.empty();
+    }
 
     /** Returns why a check row rejects the logins that depend on it, in English. */
     public Optional<String> checkProblem(String attribute, String op, String value) {

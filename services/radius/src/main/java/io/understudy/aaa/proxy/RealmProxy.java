@@ -148,8 +148,14 @@ public final class RealmProxy implements Closeable {
 
     private LoginVerdict withGroup(
             LoginVerdict verdict, Packet request, Route route, Policy policy) {
-        if (verdict.outcome() != Outcome.ACCEPTED || route.group().isEmpty()) {
+        if (verdict.outcome() != Outcome.ACCEPTED) {
             return verdict;
+        }
+        if (route.group().isEmpty()) {
+            return policy.refuseVisitor(request, clock.instant())
+                    .flatMap(Ruling::refusal)
+                    .map(refusal -> verdict.turnedDown(refusal.why(), refusal.rule()))
+                    .orElse(verdict);
         }
         Ruling ruling = policy.ruleOnMember(List.of(route.group().get()), request, clock.instant());
         if (ruling.refusal().isPresent()) {

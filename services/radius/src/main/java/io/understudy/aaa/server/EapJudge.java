@@ -7,6 +7,7 @@ import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.LoginVerdict.Outcome;
 import io.understudy.aaa.login.Logins;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.RuleTrace;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -104,6 +105,7 @@ final class EapJudge implements EapLogins {
                 request.device(),
                 request.from(),
                 method,
-                new LoginVerdict(Outcome.REFUSED, reason, "", List.of()));
+                new LoginVerdict(Outcome.REFUSED, reason, "", List.of()),
+                new RuleTrace());
     }
 }

@@ -11,6 +11,7 @@ import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.RuleTrace;
 import io.understudy.aaa.proxy.FederationClients;
 import io.understudy.aaa.proxy.RealmProxy;
 import io.understudy.aaa.traffic.PortMonitor;
@@ -137,15 +138,16 @@ final class LoginDesk extends Desk {
     }
 
     private boolean forward(RealmProxy to, RadiusCall call, Policy policy) {
+        RuleTrace trace = new RuleTrace();
         return to.forwardLogin(
                 call.packet(),
                 call.device(),
                 call.from(),
-                policy,
+                policy.traced(trace),
                 verdict -> {
                     answer(call, verdict);
                     String method = "proxy, " + Logins.method(call.packet());
-                    judge.log(call.packet(), call.device(), call.from(), method, verdict);
+                    judge.log(call.packet(), call.device(), call.from(), method, verdict, trace);
                 });
     }
 

@@ -1,6 +1,7 @@
 package io.understudy.aaa.server;
 
 import io.understudy.aaa.eap.EapRequest;
+import io.understudy.aaa.explanation.RejectionRecorder;
 import io.understudy.aaa.journal.LoginRecord;
 import io.understudy.aaa.login.ChargeableIdentities;
 import io.understudy.aaa.login.LoginVerdict;
@@ -17,6 +18,7 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.LoginTerms;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.RuleRequest;
+import io.understudy.aaa.policy.RuleTrace;
 import io.understudy.aaa.policy.SessionLimit;
 import io.understudy.aaa.pool.PoolClient;
 import io.understudy.aaa.proxy.FederationClients;
@@ -45,6 +47,7 @@ final class LoginJudge {
     private final FederationClients federation;
     private final ChargeableIdentities identities;
     private final Consumer<LoginRecord> record;
+    private final RejectionRecorder rejections = new RejectionRecorder();
     private final Clock clock;
     private final String node;
 
@@ -99,11 +102,12 @@ final class LoginJudge {
             EapRequest request, boolean principalName, Policy policy, Consumer<LoginVerdict> then) {
         Login login =
                 new Login(request.packet(), request.device(), request.from(), clock.instant());
+        Policy traced = policy.traced(login.trace());
         whenDecided(
                 principalName
-                        ? logins.askByPrincipalName(login.packet(), policy, login.at())
+                        ? logins.askByPrincipalName(login.packet(), traced, login.at())
                         : CompletableFuture.completedFuture(
-                                logins.decideProven(login.packet(), policy, login.at())),
+                                logins.decideProven(login.packet(), traced, login.at())),
                 verdict -> end(login, "EAP-TLS", verdict, policy, then));
     }
 
@@ -121,12 +125,22 @@ final class LoginJudge {
             Device device,
             InetSocketAddress from,
             String method,
-            LoginVerdict verdict) {
-        finish(new Login(request, device, from, clock.instant()), method, verdict, logged -> {});
+            LoginVerdict verdict,
+            RuleTrace trace) {
+        finish(
+                new Login(request, device, from, clock.instant(), trace),
+                method,
+                verdict,
+                logged -> {});
     }
 
     /** A login that is decided on. */
-    private record Login(Packet packet, Device device, InetSocketAddress from, Instant at) {
+    private record Login(
+            Packet packet, Device device, InetSocketAddress from, Instant at, RuleTrace trace) {
+        private Login(Packet packet, Device device, InetSocketAddress from, Instant at) {
+            this(packet, device, from, at, new RuleTrace());
+        }
+
         private Login {
             packet = RuleRequest.withSource(packet, from.getAddress());
         }
@@ -134,7 +148,8 @@ final class LoginJudge {
 
     private void ask(Login login, String method, Policy policy, Consumer<LoginVerdict> then) {
         CompletableFuture<LoginVerdict> asked =
-                logins.ask(login.packet(), login.device(), policy, login.at());
+                logins.ask(
+                        login.packet(), login.device(), policy.traced(login.trace()), login.at());
         if (asked.isDone()) {
             end(login, method, asked.join(), policy, then);
             return;
@@ -256,7 +271,9 @@ final class LoginJudge {
             Login login, String method, LoginVerdict verdict, Consumer<LoginVerdict> then) {
         then.accept(verdict);
         if (verdict.outcome() == Outcome.ACCEPTED || verdict.outcome() == Outcome.REFUSED) {
-            record.accept(recordOf(login, method, verdict));
+            record.accept(
+                    rejections.explain(
+                            recordOf(login, method, verdict), login.trace(), login.packet()));
         }
     }
 

@@ -75,7 +75,8 @@ public record RadiusSettings(
         SessionAttributes sessionAttributes,
         Optional<DirectoryPlace> directory) {
 
-    private static final String PROGRAM = "understudy-radius";
+    /** Earlier releases have no number, by which the database shows that one is still running. */
+    private static final String PROGRAM = "understudy-radius-2";
 
     /**
      * Reads a file of properties, as {@link PartFile} says.

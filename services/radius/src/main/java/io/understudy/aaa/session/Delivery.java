@@ -1,5 +1,6 @@
 package io.understudy.aaa.session;
 
+import io.understudy.aaa.explanation.RejectionRecorder;
 import io.understudy.aaa.journal.AccountingRecord;
 import io.understudy.aaa.journal.CommandRecord;
 import io.understudy.aaa.journal.Journal;
@@ -111,6 +112,7 @@ public final class Delivery {
     private void begin() throws SQLException, IOException {
         leave();
         connection = copy.connect();
+        RejectionRecorder.prepare(connection);
         try (PreparedStatement insert =
                 connection.prepareStatement(
                         "INSERT INTO understudy_journal VALUES (?, ?, 0) ON CONFLICT (id)"

@@ -12,9 +12,10 @@ final class LoginInsert {
     private static final String SQL =
             """
             INSERT INTO radpostauth (username, reply, callingstationid, authdate, nasipaddress,
-                nasname, nasportid, method, reason, rule, node)
+                nasname, nasportid, method, reason, rule, node, explanation)
             SELECT unnest(?), unnest(?), unnest(?), to_timestamp(unnest(?)::bigint / 1000::float8),
-                unnest(?)::inet, unnest(?), unnest(?), unnest(?), unnest(?), unnest(?), unnest(?)
+                unnest(?)::inet, unnest(?), unnest(?), unnest(?), unnest(?), unnest(?), unnest(?),
+                unnest(?)
             """;
 
     private LoginInsert() {}
@@ -37,7 +38,8 @@ final class LoginInsert {
             login.method(),
             Tables.storable(login.why()),
             login.rule(),
-            login.node()
+            login.node(),
+            login.explanation().isEmpty() ? null : login.explanation()
         };
     }
 }

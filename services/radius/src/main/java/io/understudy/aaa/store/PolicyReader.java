@@ -1,5 +1,6 @@
 package io.understudy.aaa.store;
 
+import io.understudy.aaa.devicegroup.DeviceGroupTable;
 import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.policy.PolicyTables.AttributeRow;
 import io.understudy.aaa.policy.PolicyTables.DeviceRow;
@@ -93,7 +94,8 @@ final class PolicyReader {
                         null,
                         null,
                         groupRows(connection, "radgroupcheck"),
-                        groupRows(connection, "radgroupreply")),
+                        groupRows(connection, "radgroupreply"),
+                        DeviceGroupTable.read(connection)),
                 decryptor.takeCount());
     }
 

@@ -21,7 +21,13 @@ record PolicySnapshot(ChangeLog.Position position, Shared shared, UserTable user
     static PolicySnapshot of(PolicyTables all) {
         PolicyTables tables =
                 new PolicyTables(
-                        all.nas(), null, null, null, all.radgroupcheck(), all.radgroupreply());
+                        all.nas(),
+                        null,
+                        null,
+                        null,
+                        all.radgroupcheck(),
+                        all.radgroupreply(),
+                        all.deviceGroups());
         return new PolicySnapshot(
                 ChangeLog.Position.UNKNOWN,
                 new Shared(tables, SecretCount.NONE),

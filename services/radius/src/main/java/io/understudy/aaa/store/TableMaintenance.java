@@ -1,5 +1,6 @@
 package io.understudy.aaa.store;
 
+import io.understudy.aaa.devicegroup.DeviceGroupTable;
 import io.understudy.part.secret.CommandMask;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
@@ -48,6 +49,7 @@ public final class TableMaintenance {
         try {
             Connection current = copy.connection();
             if (!current.equals(connection)) {
+                DeviceGroupTable.prepare(current);
                 connection = current;
                 // This may be another copy, or a restored one.
                 policyVersion = -1;

@@ -11,6 +11,7 @@ import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.CommandRule;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.RuleRequest;
+import io.understudy.aaa.policy.RuleTrace;
 import io.understudy.aaa.policy.Ruling;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -60,8 +61,9 @@ final class Administrators {
      *
      * @param level that the user wants to have afterwards
      */
-    AdminVerdict logIn(AdminCaller caller, InetAddress device, byte[] password, int level) {
-        Policy policy = policies.get().orElse(null);
+    AdminVerdict logIn(
+            AdminCaller caller, InetAddress device, byte[] password, int level, RuleTrace trace) {
+        Policy policy = policies.get().map(current -> current.traced(trace)).orElse(null);
         if (policy == null) {
             return nobodyKnown();
         }

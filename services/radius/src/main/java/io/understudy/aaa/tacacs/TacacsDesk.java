@@ -1,11 +1,13 @@
 package io.understudy.aaa.tacacs;
 
+import io.understudy.aaa.explanation.RejectionRecorder;
 import io.understudy.aaa.journal.CommandRecord;
 import io.understudy.aaa.journal.Journal;
 import io.understudy.aaa.journal.LoginRecord;
 import io.understudy.aaa.login.Logins;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.RuleTrace;
 import io.understudy.part.secret.CommandMask;
 import java.net.InetAddress;
 import java.time.Clock;
@@ -28,6 +30,7 @@ public final class TacacsDesk {
     private final Administrators administrators;
     private final Journal journal;
     private final Consumer<LoginRecord> record;
+    private final RejectionRecorder rejections = new RejectionRecorder();
     private final Clock clock;
     private final String node;
 
@@ -52,11 +55,12 @@ public final class TacacsDesk {
     /** Returns the answer to a login with its password. */
     byte[] logIn(LoginStart start, Device device, InetAddress address) {
         boolean more = start.service() == LoginStart.ENABLE;
+        RuleTrace trace = new RuleTrace();
         AdminVerdict verdict =
                 administrators.logIn(
-                        start.caller(), address, start.password(), more ? start.level() : 0);
+                        start.caller(), address, start.password(), more ? start.level() : 0, trace);
         if (verdict.kind() != AdminVerdict.Kind.UNKNOWN) {
-            record.accept(
+            LoginRecord login =
                     new LoginRecord(
                             clock.instant(),
                             verdict.kind() == AdminVerdict.Kind.YES,
@@ -68,7 +72,8 @@ public final class TacacsDesk {
                             start.caller().port(),
                             verdict.why(),
                             verdict.rule(),
-                            node));
+                            node);
+            record.accept(rejections.explain(login, trace, null));
         }
         return switch (verdict.kind()) {
             case YES -> LoginReply.body(LoginReply.PASS, "");

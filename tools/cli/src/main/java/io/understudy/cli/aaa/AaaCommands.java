@@ -42,6 +42,16 @@ public final class AaaCommands extends CommandGroup {
         aaa.addSubcommand(
                 "groups", CommandGroup.of(new RadiusGroupCommands(console), "list", "show", "set"));
         aaa.addSubcommand(
+                "attributes",
+                CommandGroup.of(
+                        new AttributeCommands(console), "list", "add", "set", "remove", "search"));
+        aaa.addSubcommand(
+                "device-groups",
+                CommandGroup.of(
+                        new DeviceGroupCommands(console), "list", "show", "add", "set", "remove"));
+        aaa.addSubcommand(
+                "logins", CommandGroup.of(new LoginLogCommands(console), "list", "explain"));
+        aaa.addSubcommand(
                 "clients",
                 CommandGroup.of(
                         new RadiusClientCommands(console),

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class JsonTable {
 
     private static final Set<String> TIMES =
-            Set.of("ends", "since", "ended", "lastSuccess", "lastFailure");
+            Set.of("at", "ends", "since", "ended", "lastSuccess", "lastFailure");
 
     private final Console console;
 

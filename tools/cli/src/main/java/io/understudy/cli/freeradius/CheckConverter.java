@@ -69,6 +69,8 @@ final class CheckConverter {
             block(item, "escape");
         } else if (configuration.enforces(item.attribute())) {
             block(item, "enforced");
+        } else if (item.is(RuleSupport.DEVICE_GROUP) && configuration.computesHuntgroups()) {
+            block(item, "enforced");
         } else if (problem.isPresent()) {
             unsupported(item, problem.get());
         } else if (item.is("Auth-Type")) {

@@ -2,7 +2,6 @@ package io.understudy.cli.freeradius;
 
 import io.understudy.aaa.policy.RuleSupport;
 import io.understudy.cli.freeradius.Findings.Effect;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,7 +22,6 @@ final class ConfigurationEntries {
      * @param admitsUnknownNames whether {@code DEFAULT} entries were imported
      */
     void add(boolean admitsUnknownNames) {
-        configuration.restrictingHuntgroups().forEach(this::addHuntgroup);
         boolean profile =
                 configuration
                         .defaultProfile()
@@ -51,25 +49,6 @@ final class ConfigurationEntries {
                             reject(source));
             site.findings().add(Effect.SAME, source, addEntry(source, checks), "filtered-name");
         }
-    }
-
-    /** Rejects at the huntgroup's devices, unless the user or its SQL group is listed. */
-    private void addHuntgroup(UsersEntry huntgroup) {
-        List<SourceRule> checks = new ArrayList<>(huntgroup.checks());
-        huntgroup.replies().stream()
-                .filter(
-                        item ->
-                                (item.is("User-Name") || item.is("SQL-Group"))
-                                        && item.op().equals("=="))
-                .forEach(item -> checks.add(item.with("!=", item.value())));
-        checks.add(reject(huntgroup.source()));
-        String group = addEntry(huntgroup.source(), checks);
-        site.findings()
-                .add(
-                        Effect.LOSS,
-                        huntgroup.source(),
-                        huntgroup.name() + " -> " + group,
-                        "huntgroup-restricts");
     }
 
     /** No later entry replaces a Reject with "+=". */

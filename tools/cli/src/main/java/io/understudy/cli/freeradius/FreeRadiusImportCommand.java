@@ -107,6 +107,7 @@ public final class FreeRadiusImportCommand extends RemoteCommand {
                 .put("stored", false)
                 .put("users", site.count(MigrationTable.USER))
                 .put("groups", site.count(MigrationTable.GROUP))
+                .put("deviceGroups", site.count(MigrationTable.DEVICE_GROUP))
                 .put("clients", site.count(MigrationTable.NAS))
                 .put("sessions", site.count(MigrationTable.RADACCT))
                 .put("addresses", site.count(MigrationTable.RADIPPOOL))
@@ -120,6 +121,9 @@ public final class FreeRadiusImportCommand extends RemoteCommand {
                 Stream.of("users", "groups", "clients", "sessions", "addresses")
                         .map(report::path)
                         .toArray());
+        if (report.path("deviceGroups").asInt() > 0) {
+            console.say("migrate.device-groups", report.path("deviceGroups"));
+        }
         if (!report.has("existing")) {
             console.say("migrate.no-node");
         } else if (report.path("existing").asInt() > 0) {

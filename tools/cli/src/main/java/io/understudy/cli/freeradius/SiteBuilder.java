@@ -37,10 +37,12 @@ final class SiteBuilder {
     private final Set<String> groups = new HashSet<>();
     private final Set<String> ranges = new HashSet<>();
     private final Map<MigrationTable, Integer> counts = new EnumMap<>(MigrationTable.class);
-    private final RuleSupport support = new RuleSupport();
+    private final Set<String> huntgroups = new HashSet<>();
+    private final RuleSupport support = new RuleSupport(huntgroups);
     private final ReplyConverter replies;
     private SiteConfiguration configuration = SiteConfiguration.UNKNOWN;
     private String origin = "";
+    private boolean knowsHuntgroups;
     private boolean groupsLimitSessions;
     private boolean periodicQuotas;
     private boolean totalQuotas;
@@ -222,7 +224,39 @@ final class SiteBuilder {
         return groups.contains(name);
     }
 
-    private List<SourceRule> convert(String owner, boolean group, List<SourceRule> items) {
+    /** Adds the entries of the site's {@code huntgroups} file, before any rule. */
+    void addHuntgroups(List<UsersEntry> entries) {
+        readFrom(MigrationTable.FROM_HUNTGROUPS);
+        new HuntgroupsFile(this).convert(entries);
+        knowsHuntgroups = !configuration.computesHuntgroups();
+    }
+
+    void addDeviceGroup(String source, String name) {
+        if (add(source, MigrationTable.DEVICE_GROUP, name)) {
+            huntgroups.add(RuleSupport.huntgroupName(name));
+        }
+    }
+
+    /** A huntgroup that the file lacks matches nothing. Here that takes an empty device group. */
+    private void addMissingHuntgroup(SourceRule item) {
+        RuleSupport.namedDeviceGroup(item.op(), item.value())
+                .filter(
+                        name ->
+                                !huntgroups.contains(name)
+                                        && RuleSupport.huntgroupName(name).equals(name))
+                .ifPresent(
+                        name -> {
+                            findings.add(Effect.SAME, item.source(), name, "huntgroup-missing");
+                            addDeviceGroup(item.source(), name);
+                        });
+    }
+
+    List<SourceRule> convert(String owner, boolean group, List<SourceRule> items) {
+        if (knowsHuntgroups) {
+            items.stream()
+                    .filter(item -> item.is(RuleSupport.DEVICE_GROUP) && !item.assigns())
+                    .forEach(this::addMissingHuntgroup);
+        }
         return new CheckConverter(findings, support, configuration, owner, group, items).convert();
     }
 
@@ -407,6 +441,7 @@ final class SiteBuilder {
                     origin);
         } else if (table == MigrationTable.USER
                 || table == MigrationTable.GROUP
+                || table == MigrationTable.DEVICE_GROUP
                 || table == MigrationTable.NAS) {
             upload.add(MigrationTable.ORIGIN.label(), table.label(), values[0], origin);
         }

@@ -140,13 +140,7 @@ final class SiteConfiguration {
 
     private void readPreprocess(ConfigNode module, Console console, Findings findings) {
         if (!module.get("huntgroups").isEmpty()) {
-            for (UsersEntry entry : UsersEntry.parse(console, Path.of(module.get("huntgroups")))) {
-                if (entry.replies().isEmpty()) {
-                    findings.add(Effect.NOTE, entry.source(), entry.name(), "huntgroup");
-                } else {
-                    huntgroups.add(entry);
-                }
-            }
+            huntgroups.addAll(UsersEntry.parse(console, Path.of(module.get("huntgroups"))));
         }
         if (!module.get("hints").isEmpty()) {
             for (UsersEntry hint : UsersEntry.parse(console, Path.of(module.get("hints")))) {
@@ -203,6 +197,11 @@ final class SiteConfiguration {
                         && servers.filter(all -> all.reads(attribute)).isPresent());
     }
 
+    /** Returns whether unlang may set a request's huntgroup, as from a table radhuntgroup. */
+    boolean computesHuntgroups() {
+        return servers.filter(all -> all.mentions(RuleSupport.DEVICE_GROUP)).isPresent();
+    }
+
     /** Returns whether FreeRADIUS is known not to answer the clients of the table nas. */
     boolean ignoresClientTable() {
         return isKnown() && !readsClients;
@@ -212,8 +211,8 @@ final class SiteConfiguration {
         return servers.filter(VirtualServers::filtersNames).isPresent();
     }
 
-    /** Returns the huntgroups that admit only some logins. */
-    List<UsersEntry> restrictingHuntgroups() {
+    /** Returns the entries of the {@code huntgroups} file. */
+    List<UsersEntry> huntgroups() {
         return huntgroups;
     }
 

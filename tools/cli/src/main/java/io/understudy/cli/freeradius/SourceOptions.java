@@ -34,6 +34,9 @@ final class SourceOptions {
     @Option(names = "--clients", paramLabel = "FILE")
     private Path clients;
 
+    @Option(names = "--huntgroups", paramLabel = "FILE")
+    private Path huntgroups;
+
     @Option(names = "--config-directory", paramLabel = "DIR")
     private Path configDirectory;
 
@@ -45,11 +48,16 @@ final class SourceOptions {
 
     /** Reads the sources. Pool addresses come last, since storing them holds up allocations. */
     void readInto(SiteBuilder site, Console console) {
-        if (database == null && users == null && clients == null) {
+        if (database == null && users == null && clients == null && huntgroups == null) {
             throw console.failure(ExitCode.USAGE, "migrate.no-source");
         }
         Dictionary.load(Optional.ofNullable(dictionaries)).forEach(console.err()::println);
         readConfiguration(site, console);
+        if (huntgroups != null) {
+            site.addHuntgroups(UsersEntry.parse(console, huntgroups));
+        } else if (site.configuration().isKnown()) {
+            site.addHuntgroups(site.configuration().huntgroups());
+        }
         if (clients != null) {
             site.readFrom(MigrationTable.FROM_CLIENTS);
             new ClientsFile(console, site).read(clients);

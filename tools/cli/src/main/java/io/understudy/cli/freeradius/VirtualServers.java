@@ -88,6 +88,12 @@ final class VirtualServers {
         return unlangWords.contains("control:" + attribute.toLowerCase(Locale.ROOT));
     }
 
+    /** Returns whether unlang names an attribute of the request. */
+    boolean mentions(String attribute) {
+        String name = attribute.toLowerCase(Locale.ROOT);
+        return unlangWords.stream().anyMatch(word -> word.matches("(request:)?" + name + ":?"));
+    }
+
     private void examineSection(ConfigNode section) {
         if (section.text().contains("{")) {
             report(section);

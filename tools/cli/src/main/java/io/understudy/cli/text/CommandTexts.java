@@ -23,6 +23,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-files",
                     "io.understudy.cli.text.messages-presence",
                     "io.understudy.cli.text.messages-freeradius",
+                    "io.understudy.cli.text.messages-policy",
                     "io.understudy.cli.text.messages-hosts",
                     "io.understudy.cli.text.messages-databases",
                     "io.understudy.cli.text.messages-alarms",

@@ -9,6 +9,7 @@ import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.policy.PolicyTables.AttributeRow;
+import io.understudy.aaa.policy.PolicyTables.DeviceGroupRow;
 import io.understudy.aaa.policy.PolicyTables.MemberRow;
 import io.understudy.aaa.policy.RuleRequest;
 import io.understudy.cli.Terminal;
@@ -72,8 +73,22 @@ final class ImportedSite {
                         rules("radreply"),
                         members,
                         rules("radgroupcheck"),
-                        rules("radgroupreply")),
+                        rules("radgroupreply"),
+                        of("device_group").map(row -> deviceGroup(row[1])).toList()),
                 ZoneId.systemDefault());
+    }
+
+    private DeviceGroupRow deviceGroup(String name) {
+        return new DeviceGroupRow(
+                name,
+                lines("device_group_device", name),
+                null,
+                null,
+                lines("device_group_condition", name));
+    }
+
+    private List<String> lines(String table, String group) {
+        return of(table).filter(row -> row[1].equals(group)).map(row -> row[2]).toList();
     }
 
     private Stream<String[]> of(String table) {

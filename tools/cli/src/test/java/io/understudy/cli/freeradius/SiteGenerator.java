@@ -80,6 +80,8 @@ final class SiteGenerator {
                     "User-Password != one",
                     "Auth-Type := Local",
                     "Huntgroup-Name == switches",
+                    "Huntgroup-Name != switches",
+                    "Huntgroup-Name =~ ^po",
                     "NAS-Port-Type =~ Virt",
                     "NAS-Identifier =~ sw\\d",
                     "SQL-Group =~ g",
@@ -111,6 +113,8 @@ final class SiteGenerator {
         if (random.nextInt(8) == 0) {
             lines.add("huntgroups \tUser-Name == ann, SQL-Group == g1");
         }
+        lines.add("huntgroups ports NAS-Port-Type == Virtual");
+        lines.add("huntgroups switches NAS-Identifier == sw2");
         if (random.nextInt(3) == 0) {
             lines.add("sql default_user_profile = gold");
         }

@@ -1,0 +1,71 @@
+package io.understudy.ejb.aaa.devicegroup;
+
+import io.understudy.aaa.policy.PolicyTables.DeviceGroupRow;
+import io.understudy.ejb.management.TextArrayConverter;
+import io.understudy.ejb.management.Versions;
+import jakarta.persistence.Convert;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import jakarta.validation.constraints.NotBlank;
+import java.util.List;
+
+/** A device group, which FreeRADIUS calls a huntgroup. */
+@Entity
+@Table(name = "understudy_device_group")
+public class DeviceGroupEntity {
+
+    @Id
+    @NotBlank(message = "MISSING")
+    private String name;
+
+    private int position;
+
+    @Convert(converter = TextArrayConverter.class)
+    private List<String> devices;
+
+    @Convert(converter = TextArrayConverter.class)
+    private List<String> users;
+
+    @Convert(converter = TextArrayConverter.class)
+    private List<String> groups;
+
+    @Convert(converter = TextArrayConverter.class)
+    private List<String> conditions;
+
+    /** For JPA. */
+    protected DeviceGroupEntity() {}
+
+    DeviceGroupEntity(DeviceGroupRow row) {
+        name = row.name();
+        devices = row.devices();
+        users = row.users();
+        groups = row.groups();
+        conditions = row.conditions();
+    }
+
+    String name() {
+        return name;
+    }
+
+    DeviceGroupRow row() {
+        return new DeviceGroupRow(name, devices, users, groups, conditions);
+    }
+
+    void setLists(DeviceGroupRow row) {
+        devices = row.devices();
+        users = row.users();
+        groups = row.groups();
+        conditions = row.conditions();
+    }
+
+    void setPosition(int position) {
+        this.position = position;
+    }
+
+    /** Returns the view. Stored positions may have gaps, so the caller counts. */
+    DeviceGroup view(int number) {
+        return new DeviceGroup(
+                name, number, devices, users, groups, conditions, Versions.of(row()));
+    }
+}

@@ -1,0 +1,71 @@
+package io.understudy.aaa.devicegroup;
+
+import io.understudy.aaa.policy.PolicyTables.DeviceGroupRow;
+import io.understudy.part.control.ServiceException;
+import io.understudy.part.store.BoundSql;
+import io.understudy.part.store.Schema;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Creates and reads {@code understudy_device_group}. */
+public final class DeviceGroupTable {
+
+    /** Separate, because the older node of a rolling upgrade refuses a newer main schema. */
+    private static final Schema SCHEMA =
+            new Schema(DeviceGroupTable.class, "understudy_device_group_schema", 1);
+
+    /** The application name of the database connections of releases without device groups. */
+    private static final String OLDER_SERVER = "understudy-radius";
+
+    private DeviceGroupTable() {}
+
+    /** Creates the table if it is missing, and commits. */
+    public static void prepare(Connection connection) throws SQLException {
+        SCHEMA.bringUpToDate(connection);
+    }
+
+    /** Returns the groups in their order; none until the table exists. */
+    public static List<DeviceGroupRow> read(Connection connection) throws SQLException {
+        return !exists(connection)
+                ? List.of()
+                : BoundSql.all(
+                        connection,
+                        "SELECT name, devices, users, groups, conditions"
+                                + " FROM understudy_device_group ORDER BY position, name",
+                        row ->
+                                new DeviceGroupRow(
+                                        row.getString(1),
+                                        texts(row, 2),
+                                        texts(row, 3),
+                                        texts(row, 4),
+                                        texts(row, 5)));
+    }
+
+    /** Returns whether a server of this release has created the table yet. */
+    public static boolean exists(Connection connection) throws SQLException {
+        return BoundSql.number(connection, "SELECT count(to_regclass('understudy_device_group'))")
+                > 0;
+    }
+
+    private static List<String> texts(ResultSet row, int column) throws SQLException {
+        return Stream.of((Object[]) row.getArray(column).getArray())
+                .map(value -> Objects.toString(value, ""))
+                .toList();
+    }
+
+    /** Fails while a server that would ignore a device group's restriction uses the database. */
+    public static void requireCurrentServers(Connection connection)
+            throws SQLException, ServiceException {
+        String older =
+                "SELECT count(*) FROM pg_stat_activity"
+                        + " WHERE datname = current_database() AND application_name = ?";
+        if (BoundSql.number(connection, older, OLDER_SERVER) > 0) {
+            throw new ServiceException(
+                    ServiceException.Kind.MALFORMED_REQUEST, "aaa-device-group-older-server");
+        }
+    }
+}

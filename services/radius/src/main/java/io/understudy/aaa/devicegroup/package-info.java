@@ -1,0 +1,2 @@
+/** The table of device groups, which FreeRADIUS calls huntgroups. */
+package io.understudy.aaa.devicegroup;

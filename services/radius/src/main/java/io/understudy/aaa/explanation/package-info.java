@@ -1,0 +1,2 @@
+/** Explains logins: records the rules that a rejection reached, and evaluates a login again. */
+package io.understudy.aaa.explanation;
