@@ -12,6 +12,100 @@ security:
 - sessionCookie: []
   sessionHeader: []
 paths:
+  /api/v1/aaa/device-group:
+    put:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupUpdate"
+      summary: "Update a device group"
+      description: "Omitted lists are cleared. A stale 'version' gives 409."
+      x-permission: "aaa.devices.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the device group"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusDeviceGroupRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusDeviceGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupDelete"
+      summary: "Delete a device group that no check names"
+      x-permission: "aaa.devices.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the device group"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusDeviceGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/device-groups:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupList"
+      summary: "List device groups (huntgroups), in the order in which they are matched"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/RadiusDeviceGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupCreate"
+      summary: "Create a device group"
+      x-permission: "aaa.devices.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusDeviceGroupRequest"
+      responses:
+        "201":
+          description: "Created"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusDeviceGroup"
+        "409":
+          description: "The name is in use"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/devices:
     get:
       tags:
@@ -130,6 +224,35 @@ paths:
                 $ref: "#/components/schemas/NetworkDevice"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/dictionary:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeSearchDictionary"
+      summary: "Find up to 30 attributes in the dictionaries, with their named values"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "text"
+        in: "query"
+        description: "Part of the name"
+        schema:
+          type: "string"
+      - name: "reply"
+        in: "query"
+        description: "For a reply instead of a check"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/AttributeDefinition"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/group:
     put:
       tags:
@@ -159,6 +282,58 @@ paths:
                 type: "array"
                 items:
                   $ref: "#/components/schemas/NetworkGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/group/attributes:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeOfGroup"
+      summary: "Get a group's check and reply attributes, with secrets masked"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeUpdateGroup"
+      summary: "Replace a group's check and reply attributes"
+      description: "A row with an 'id' and without a 'value' keeps its value. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AttributesRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/groups:
@@ -413,6 +588,34 @@ paths:
                 $ref: "#/components/schemas/LoginEntries"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/logins/{id}/explanation:
+    get:
+      tags:
+      - "aaa"
+      operationId: "loginExplanationExplain"
+      summary: "Show the rules that a login reached, in order, and the one that decided"
+      description: "'basis' says whether they were recorded at the time or evaluated again now."
+      x-permission: "aaa.read"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      - name: "current"
+        in: "query"
+        description: "Use today's rules even if those of the time were recorded"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LoginExplanation"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/migrations:
     post:
       tags:
@@ -650,6 +853,58 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/NetworkUser"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/user/attributes:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeOfUser"
+      summary: "Get a user's check and reply attributes, with secrets masked"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeUpdateUser"
+      summary: "Replace a user's check and reply attributes"
+      description: "A row with an 'id' and without a 'value' keeps its value. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AttributesRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/users:
@@ -6694,6 +6949,116 @@ components:
           type:
           - "string"
           - "null"
+    AttributeDefinition:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        type:
+          type:
+          - "string"
+          - "null"
+        op:
+          type:
+          - "string"
+          - "null"
+        values:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+    AttributeLists:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributeListsStoredAttribute"
+        replies:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributeListsStoredAttribute"
+        version:
+          type:
+          - "string"
+          - "null"
+    AttributeListsStoredAttribute:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+        attribute:
+          type:
+          - "string"
+          - "null"
+        op:
+          type:
+          - "string"
+          - "null"
+        value:
+          type:
+          - "string"
+          - "null"
+        hidden:
+          type: "boolean"
+        problem:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "id"
+      - "hidden"
+    AttributesRequest:
+      type: "object"
+      properties:
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributesRequestEditedAttribute"
+        replies:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributesRequestEditedAttribute"
+        version:
+          type:
+          - "string"
+          - "null"
+    AttributesRequestEditedAttribute:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+        attribute:
+          type:
+          - "string"
+          - "null"
+        op:
+          type:
+          - "string"
+          - "null"
+        value:
+          type:
+          - "string"
+          - "null"
     AuditLogPage:
       type: "object"
       properties:
@@ -10895,6 +11260,39 @@ components:
       required:
       - "id"
       - "accepted"
+    LoginExplanation:
+      type: "object"
+      properties:
+        login:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LoginEntry"
+        basis:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LoginExplanationBasis"
+        recorded:
+          type: "boolean"
+        evaluation:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RuleEvaluation"
+        reason:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LoginReason"
+        rule:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "recorded"
+    LoginExplanationBasis:
+      type: "string"
+      enum:
+      - "RECORDED"
+      - "CURRENT"
+      - "PROXIED"
     LoginFigures:
       type: "object"
       properties:
@@ -12346,6 +12744,86 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/RoleNames"
+    RadiusDeviceGroup:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        position:
+          type: "integer"
+          format: "int32"
+        devices:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        users:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        groups:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        conditions:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        version:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "position"
+    RadiusDeviceGroupRequest:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        position:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        devices:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        users:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        groups:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        conditions:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        version:
+          type:
+          - "string"
+          - "null"
     Readiness:
       type: "object"
       properties:
@@ -12590,6 +13068,65 @@ components:
           - "null"
           items:
             type: "string"
+    RuleEvaluation:
+      type: "object"
+      properties:
+        request:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        steps:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/RuleStep"
+        shortened:
+          type: "boolean"
+      required:
+      - "shortened"
+    RuleStep:
+      type: "object"
+      properties:
+        kind:
+          type:
+          - "string"
+          - "null"
+        name:
+          type:
+          - "string"
+          - "null"
+        matched:
+          type: "boolean"
+        rows:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/RuleStepRuleRow"
+      required:
+      - "matched"
+    RuleStepRuleRow:
+      type: "object"
+      properties:
+        rule:
+          type:
+          - "string"
+          - "null"
+        reply:
+          type: "boolean"
+        text:
+          type:
+          - "string"
+          - "null"
+        actual:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "reply"
     RunRequest:
       type: "object"
       properties:
