@@ -2,7 +2,6 @@ package io.understudy.web;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.ejb.aaa.RadiusFixture;
@@ -38,7 +37,8 @@ class RadiusPolicyPagesTest {
             browser.type("RADIUS-Req");
             browser.click(SAVE);
             awaitProblem(browser, "termination-action cannot be used");
-            assertFalse(browser.value("document.body.innerHTML").asText().contains("a password"));
+            assertEquals(
+                    "", browser.value("document.querySelector('#ask [type=password]').value").asText());
             browser.look("radius-attributes");
 
             browser.value("document.querySelector('" + NEW_ROW + "[name=value]').value += 'uest'");
@@ -64,7 +64,6 @@ class RadiusPolicyPagesTest {
     void aNewDeviceGroupShowsInTheExplanationOfALogin(@TempDir Path data) throws Exception {
         try (RadiusFixture radius = SampleCampus.start(data.resolve("run"));
                 OpenConsole console = OpenConsole.in(data)) {
-            radius.startDaemon();
             Browser browser = console.browser();
             browser.click("#devices");
             browser.click("[data-device-group=add]");
@@ -88,6 +87,7 @@ class RadiusPolicyPagesTest {
                         {"rule": "radgroupcheck 7", "text": "NAS-Port < 8", "actual": "14"}]}]}'
                     WHERE id = 1
                     """);
+            radius.startDaemon();
             browser.click("#logins");
             browser.click("[data-explain='1']");
             browser.until("document.querySelector('.explanation')");

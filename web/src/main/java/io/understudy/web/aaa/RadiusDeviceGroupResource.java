@@ -5,7 +5,7 @@ import static io.understudy.web.aaa.AaaParameters.required;
 import io.understudy.ejb.aaa.Updated;
 import io.understudy.ejb.aaa.devicegroup.DeviceGroup;
 import io.understudy.ejb.aaa.devicegroup.DeviceGroupRequest;
-import io.understudy.ejb.aaa.devicegroup.DeviceGroupService;
+import io.understudy.ejb.aaa.devicegroup.RadiusDeviceGroupService;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.web.audit.AuditNote;
@@ -40,7 +40,7 @@ public class RadiusDeviceGroupResource {
 
     private static final String NAME = "The name of the device group";
 
-    @Inject private DeviceGroupService groups;
+    @Inject private RadiusDeviceGroupService groups;
 
     /** Lists device groups. */
     @GET

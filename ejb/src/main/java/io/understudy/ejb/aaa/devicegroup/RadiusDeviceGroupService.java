@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /** Manages device groups. The daemons on both nodes notice a commit by themselves. */
 @Stateless
 @Manages(BuiltInService.AAA)
-public class DeviceGroupService {
+public class RadiusDeviceGroupService {
 
     private static final int MAX_GROUPS = 1000;
 
