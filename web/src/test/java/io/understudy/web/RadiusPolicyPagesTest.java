@@ -38,7 +38,8 @@ class RadiusPolicyPagesTest {
             browser.click(SAVE);
             awaitProblem(browser, "termination-action cannot be used");
             assertEquals(
-                    "", browser.value("document.querySelector('#ask [type=password]').value").asText());
+                    "",
+                    browser.value("document.querySelector('#ask [type=password]').value").asText());
             browser.look("radius-attributes");
 
             browser.value("document.querySelector('" + NEW_ROW + "[name=value]').value += 'uest'");
