@@ -10,5 +10,6 @@
   <entity class="io.understudy.ejb.aaa.group.GroupReply"/>
   <entity class="io.understudy.ejb.aaa.voucher.VoucherBatchEntity"/>
   <entity class="io.understudy.ejb.aaa.voucher.VoucherEntity"/>
+  <entity class="io.understudy.ejb.aaa.devicegroup.DeviceGroupEntity"/>
   <entity class="io.understudy.ejb.aaa.nas.Nas"/>
 </entity-mappings>

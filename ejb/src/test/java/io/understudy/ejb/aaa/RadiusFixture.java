@@ -22,6 +22,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -92,6 +93,7 @@ public final class RadiusFixture implements AutoCloseable {
                             "database.name=" + database().database(),
                             "database.user=" + database().user()));
         }
+        Files.write(settings, List.of(moreSettings), StandardOpenOption.APPEND);
         Map<String, String> node = Map.of("UNDERSTUDY_STATE_FILE", run.resolve("state").toString());
         daemon = new RadiusServer(RadiusSettings.read(settings, node, "host"), Clock.system(ZONE));
     }

@@ -39,6 +39,7 @@ public final class Messages {
                     "-totp",
                     "-radius",
                     "-quotas",
+                    "-policy",
                     "-hosts",
                     "-publish",
                     "-moves",

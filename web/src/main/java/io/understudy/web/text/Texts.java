@@ -35,6 +35,7 @@ public final class Texts {
                     "/io/understudy/web/part/texts",
                     "/io/understudy/web/aaa/texts",
                     "/io/understudy/web/quota/texts",
+                    "/io/understudy/web/policy/texts",
                     "/io/understudy/web/devices/texts",
                     "/io/understudy/web/licences/texts",
                     "/io/understudy/web/presence/texts",

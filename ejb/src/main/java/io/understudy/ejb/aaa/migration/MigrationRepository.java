@@ -29,6 +29,7 @@ final class MigrationRepository {
     private static final List<String> USER_TABLES =
             List.of("radcheck", "radreply", "radusergroup", "understudy_user");
     private static final List<String> GROUP_TABLES = List.of("radgroupcheck", "radgroupreply");
+    private static final List<String> DEVICE_GROUP_TABLES = List.of("understudy_device_group");
 
     /** The old server does not know of a token, and importing a user again must not lift it. */
     private static final String EXCEPT_TOTP =
@@ -41,12 +42,14 @@ final class MigrationRepository {
     private final Optional<SealedSecrets> cipher;
     private final NasAddresses clients;
     private final OriginRepository origins;
+    private final DeviceGroupImport deviceGroups;
 
     MigrationRepository(Connection connection, Optional<SealedSecrets> cipher) throws SQLException {
         this.connection = connection;
         this.cipher = cipher;
         this.clients = NasAddresses.read(connection);
         this.origins = new OriginRepository(connection);
+        this.deviceGroups = new DeviceGroupImport(connection);
     }
 
     OriginRepository origins() {
@@ -63,6 +66,8 @@ final class MigrationRepository {
                                 switch (table) {
                                     case USER -> find(USER_TABLES, "username", spellings(rows));
                                     case GROUP -> find(GROUP_TABLES, "groupname", keys(rows));
+                                    case DEVICE_GROUP ->
+                                            find(DEVICE_GROUP_TABLES, "name", keys(rows));
                                     case NAS ->
                                             keys(rows).stream()
                                                     .filter(
@@ -94,6 +99,12 @@ final class MigrationRepository {
                                         GROUP_TABLES,
                                         "groupname",
                                         replaces ? keys(rows) : List.of());
+                        case DEVICE_GROUP -> {
+                            delete(DEVICE_GROUP_TABLES, "name", keys(rows));
+                            deviceGroups.declare(rows);
+                        }
+                        case DEVICE_GROUP_DEVICE -> deviceGroups.append("devices", rows);
+                        case DEVICE_GROUP_CONDITION -> deviceGroups.append("conditions", rows);
                         case RADCHECK -> storeChecks(rows);
                         case RADREPLY, RADGROUPCHECK, RADGROUPREPLY, RADUSERGROUP ->
                                 insert(table, rows, "");
@@ -116,6 +127,7 @@ final class MigrationRepository {
                             clientId(address).orElse(-1L));
                 }
             }
+            case DEVICE_GROUP -> delete(DEVICE_GROUP_TABLES, "name", keys(names));
             case RADIPPOOL ->
                     ManyRows.execute(
                             connection,

@@ -5,6 +5,7 @@ import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.quota.UsageReporter;
 import io.understudy.aaa.totp.TotpVerifier;
 import io.understudy.aaa.view.RadiusStatistics;
+import io.understudy.aaa.view.ReplayRequest;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
 import io.understudy.part.control.ControlRoutes;
@@ -23,6 +24,9 @@ public final class RadiusControl implements ControlRoutes {
 
     /** The path to which a {@link UsageReporter.Request} is posted. */
     public static final String USAGE = "usage";
+
+    /** The path to which a {@link ReplayRequest} is posted. */
+    public static final String REPLAY = "replay";
 
     /** The path of the {@link RadiusStatistics}. */
     public static final String STATISTICS = "statistics";
@@ -79,6 +83,9 @@ public final class RadiusControl implements ControlRoutes {
             return Optional.of(
                     request ->
                             usage.report(request.as(UsageReporter.Request.class), currentPolicy()));
+        }
+        if (method.equals("POST") && path.equals(REPLAY)) {
+            return Optional.of(request -> tester.replay(request.as(ReplayRequest.class), currentPolicy()));
         }
         return method.equals("POST") && path.equals(TEST_LOGIN)
                 ? Optional.of(request -> test(request.as(TrialLogin.class)))

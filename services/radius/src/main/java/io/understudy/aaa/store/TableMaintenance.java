@@ -2,6 +2,7 @@ package io.understudy.aaa.store;
 
 import io.understudy.aaa.totp.TotpRepository;
 import io.understudy.aaa.search.SearchFunctions;
+import io.understudy.aaa.devicegroup.DeviceGroupTable;
 import io.understudy.part.secret.CommandMask;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;
@@ -56,6 +57,7 @@ public final class TableMaintenance {
             Connection current = copy.connection();
             if (!current.equals(connection)) {
                 TotpRepository.SCHEMA.bringUpToDate(current);
+                DeviceGroupTable.prepare(current);
                 connection = current;
                 // This may be another copy, or a restored one.
                 policyVersion = -1;

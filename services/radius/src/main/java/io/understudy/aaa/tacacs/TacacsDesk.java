@@ -1,5 +1,6 @@
 package io.understudy.aaa.tacacs;
 
+import io.understudy.aaa.explanation.RejectionRecorder;
 import io.understudy.aaa.journal.CommandRecord;
 import io.understudy.aaa.journal.Journal;
 import io.understudy.aaa.journal.LoginRecord;
@@ -7,6 +8,7 @@ import io.understudy.aaa.login.Logins;
 import io.understudy.aaa.login.TotpLogins;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.RuleTrace;
 import io.understudy.part.secret.CommandMask;
 import java.net.InetAddress;
 import java.time.Clock;
@@ -29,6 +31,7 @@ public final class TacacsDesk {
     private final Administrators administrators;
     private final Journal journal;
     private final Consumer<LoginRecord> record;
+    private final RejectionRecorder rejections = new RejectionRecorder();
     private final Clock clock;
     private final String node;
 
@@ -53,15 +56,16 @@ public final class TacacsDesk {
     /** Returns the answer to a login with its password, which may be the question for a code. */
     byte[] logIn(LoginStart start, Optional<String> code, Device device, InetAddress address) {
         boolean more = start.service() == LoginStart.ENABLE;
+        RuleTrace trace = new RuleTrace();
         AdminVerdict verdict =
                 administrators.logIn(
-                        start.caller(), address, start.password(), code, more ? start.level() : 0);
+                        start.caller(), address, start.password(), code, more ? start.level() : 0, trace);
         if (verdict.kind() == AdminVerdict.Kind.CODE_NEEDED
                 && start.method() == LoginStart.BY_QUESTIONS) {
             return LoginReply.body(LoginReply.GET_PASSWORD, TotpLogins.PROMPT);
         }
         if (verdict.kind() != AdminVerdict.Kind.UNKNOWN) {
-            record.accept(
+            LoginRecord login =
                     new LoginRecord(
                             clock.instant(),
                             verdict.kind() == AdminVerdict.Kind.YES,
@@ -73,7 +77,8 @@ public final class TacacsDesk {
                             start.caller().port(),
                             verdict.why(),
                             verdict.rule(),
-                            node));
+                            node);
+            record.accept(rejections.explain(login, trace, null));
         }
         return switch (verdict.kind()) {
             case YES -> LoginReply.body(LoginReply.PASS, "");

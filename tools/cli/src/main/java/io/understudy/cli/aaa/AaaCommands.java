@@ -61,6 +61,16 @@ public final class AaaCommands extends CommandGroup {
         aaa.addSubcommand(
                 "totp", CommandGroup.of(new RadiusTotpCommands(console), "show", "enrol", "reset"));
         aaa.addSubcommand(
+                "attributes",
+                CommandGroup.of(
+                        new AttributeCommands(console), "list", "add", "set", "remove", "search"));
+        aaa.addSubcommand(
+                "device-groups",
+                CommandGroup.of(
+                        new DeviceGroupCommands(console), "list", "show", "add", "set", "remove"));
+        aaa.addSubcommand(
+                "logins", CommandGroup.of(new LoginLogCommands(console), "list", "explain"));
+        aaa.addSubcommand(
                 "clients",
                 CommandGroup.of(
                         new RadiusClientCommands(console),

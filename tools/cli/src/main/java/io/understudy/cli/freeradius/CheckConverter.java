@@ -70,6 +70,8 @@ final class CheckConverter {
             block(item, "escape");
         } else if (configuration.enforces(written.attribute())) {
             block(written, "enforced");
+        } else if (item.is(RuleSupport.DEVICE_GROUP) && configuration.computesHuntgroups()) {
+            block(item, "enforced");
         } else if (problem.isPresent()) {
             unsupported(item, problem.get());
         } else if (item.is("Auth-Type")) {

@@ -27,6 +27,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-quotas",
                     "io.understudy.cli.text.messages-compare",
+                    "io.understudy.cli.text.messages-policy",
                     "io.understudy.cli.text.messages-hosts",
                     "io.understudy.cli.text.messages-publish",
                     "io.understudy.cli.text.messages-databases",
