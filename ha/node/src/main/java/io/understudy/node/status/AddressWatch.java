@@ -320,7 +320,13 @@ public final class AddressWatch {
             Confirmation finding) {
         switch (act) {
             case ANNOUNCE -> guard.announce(instance);
-            case TELL_CONFIRMED -> tell(instance, isRouted(instance, address) ? "ROUTED" : "CONFIRMED", address, arrival, finding);
+            case TELL_CONFIRMED ->
+                    tell(
+                            instance,
+                            isRouted(instance, address) ? "ROUTED" : "CONFIRMED",
+                            address,
+                            arrival,
+                            finding);
             case TELL_MENDED -> tell(instance, "MENDED", address, arrival, finding);
             case ALARM -> alarm(instance, address, arrival, finding);
         }

@@ -33,7 +33,7 @@ class FeatureChecksTest {
                     "[alpha, beta]",
                     "wan",
                     "addresses: [127.63.0.100/24], publish: {routed: {addresses: [192.0.2.1]}},"
- + " services: [{name: web, kind: container, image: web}]");
+                            + " services: [{name: web, kind: container, image: web}]");
     private static final List<String> FIELDS =
             List.of("g.timers", "nms.publish", "nms.services[web]", "nms.addresses[127.63.0.100]");
 

@@ -85,7 +85,8 @@ public final class RadiusControl implements ControlRoutes {
                             usage.report(request.as(UsageReporter.Request.class), currentPolicy()));
         }
         if (method.equals("POST") && path.equals(REPLAY)) {
-            return Optional.of(request -> tester.replay(request.as(ReplayRequest.class), currentPolicy()));
+            return Optional.of(
+                    request -> tester.replay(request.as(ReplayRequest.class), currentPolicy()));
         }
         return method.equals("POST") && path.equals(TEST_LOGIN)
                 ? Optional.of(request -> test(request.as(TrialLogin.class)))

@@ -93,7 +93,9 @@ final class RuleCompiler {
 
     /** Returns the attributes that instruct the server, in lower case. */
     static Stream<String> controls() {
-        return Stream.concat(CONTROLS.stream(), QuotaType.all().stream().map(type -> type.attribute().toLowerCase(Locale.ROOT)));
+        return Stream.concat(
+                CONTROLS.stream(),
+                QuotaType.all().stream().map(type -> type.attribute().toLowerCase(Locale.ROOT)));
     }
 
     /** Returns whether an attribute, in lower case, instructs the server and is never sent. */

@@ -1,8 +1,8 @@
 package io.understudy.aaa.store;
 
-import io.understudy.aaa.totp.TotpRepository;
-import io.understudy.aaa.search.SearchFunctions;
 import io.understudy.aaa.devicegroup.DeviceGroupTable;
+import io.understudy.aaa.search.SearchFunctions;
+import io.understudy.aaa.totp.TotpRepository;
 import io.understudy.part.secret.CommandMask;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.ManyRows;

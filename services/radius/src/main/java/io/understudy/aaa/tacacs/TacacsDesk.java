@@ -59,7 +59,12 @@ public final class TacacsDesk {
         RuleTrace trace = new RuleTrace();
         AdminVerdict verdict =
                 administrators.logIn(
-                        start.caller(), address, start.password(), code, more ? start.level() : 0, trace);
+                        start.caller(),
+                        address,
+                        start.password(),
+                        code,
+                        more ? start.level() : 0,
+                        trace);
         if (verdict.kind() == AdminVerdict.Kind.CODE_NEEDED
                 && start.method() == LoginStart.BY_QUESTIONS) {
             return LoginReply.body(LoginReply.GET_PASSWORD, TotpLogins.PROMPT);
