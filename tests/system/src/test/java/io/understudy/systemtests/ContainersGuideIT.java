@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ContainersGuideIT {
 
-    private static final String GET = "curl -fsS --max-time 2 http://10.77.0.100:8000/";
     private static final String ALARMS = "understudy alarms --all --json";
     private static final String STOP_APP_SERVER =
             "kill -STOP $(pgrep -x java -P $(systemctl show --value -p MainPID understudy-node))";
@@ -41,16 +41,20 @@ class ContainersGuideIT {
                     environment: { A: 'from $group' }
                     environment-file: /etc/site.env
                     options: [--read-only, --cap-drop=ALL]
+                    delay: 60s
+                    restarts: 30
                 databases:
                   - { name: site, engine: postgresql }
             END
             sed -i 's|html:/data"|&, "/var/ticks:/ticks"|; s/name: site$/name: app/' site.yaml
+            sed -i '/files:/d; /path:/d; s|/data"|/data:ro"|; s|0.100/|0.101/|' site.yaml
             """;
 
     private GuidePair pair;
     private BareHosts hosts;
     private ContainerHosts engines;
     private String instance = "site";
+    private String get = "curl -fsS --max-time 2 http://10.77.0.100:8000/";
 
     @Test
     void podman() throws Exception {
@@ -105,7 +109,7 @@ class ContainersGuideIT {
                     hosts.type(host, lines.replace("podman", engines.engine()));
                 };
         pair.follow("containers.md", "Example: a web site", typist);
-        assertEquals("Hello", hosts.type(CLIENT, GET));
+        assertEquals("Hello", hosts.type(CLIENT, get));
         assertContains(
                 "stopped in order", hosts.type(BETA, "understudy log site web --node alpha"));
         assertEquals("", engines.run(ALPHA, "ps --quiet"));
@@ -123,7 +127,7 @@ class ContainersGuideIT {
         pair.awaitOutput(BETA, ALARMS, "CONTAINER_NOT_READY");
         pair.awaitOutput(BETA, "understudy status", "container:host");
         assertRefused("switchover site --wait 30s", "PEER_NOT_READY");
-        assertEquals("Hello", hosts.type(CLIENT, GET));
+        assertEquals("Hello", hosts.type(CLIENT, get));
 
         assertRefused("service pull site web --image " + IMAGE + ":none", "manifest unknown");
         assertRefused("service pull site web --image=--all-tags", "the name of an image");
@@ -169,12 +173,12 @@ class ContainersGuideIT {
                     printf '\\357\\273\\277B="from file"\\r\\nA=replaced\\r\\n' > /etc/site.env
                     """);
         }
-        hosts.type(
-                ALPHA, ALL_KEYS + "sed -i '/files:/d; /path:/d; s|/data\"|/data:ro\"|' site.yaml");
+        hosts.type(ALPHA, ALL_KEYS);
         assertContains(
                 "not replicated: /var/ticks.",
                 flat(hosts.type(ALPHA, "understudy apply -f site.yaml --yes")));
         instance = "app";
+        get = get.replace("0.100:", "0.101:");
         awaitActive(ALPHA);
         String password = hosts.type(ALPHA, "cat /var/lib/understudy/databases/app/site/password");
         assertEquals(
@@ -183,17 +187,15 @@ class ContainersGuideIT {
     }
 
     private void aKilledClientOrContainerIsRestarted() {
-        String first = pid(ALPHA);
-        hosts.type(
-                ALPHA,
-                "kill -KILL $(pgrep -f '^%s run .*--name=understudy')".formatted(engines.engine()));
-        pair.awaitOutput(ALPHA, "test -e /proc/" + first + " || echo gone", "gone");
-        awaitActive(ALPHA);
-
-        String second = pid(ALPHA);
-        engines.run(ALPHA, "kill understudy.alpha.app.web");
-        awaitActive(ALPHA);
-        assertNotEquals(second, pid(ALPHA));
+        String killClient = "kill -KILL $(pgrep -f '^%s run .*--name=understudy')";
+        for (String kill : List.of(killClient, "%s kill understudy.alpha.app.web")) {
+            String before = pid(ALPHA);
+            hosts.type(ALPHA, "rm /var/ticks/seen; " + kill.formatted(engines.engine()));
+            pair.awaitOutput(ALPHA, "cat /var/ticks/seen", "^1234 ");
+            pair.awaitOutput(ALPHA, "understudy status", "web +alpha +Running");
+            assertNotEquals(before, pid(ALPHA));
+            hosts.type(ALPHA, "test ! -e /proc/" + before);
+        }
     }
 
     /** On a busy host the kernel may need more than 50 ms to freeze, and the guard then kills. */
@@ -211,6 +213,7 @@ class ContainersGuideIT {
             assertEquals(frozenAt, lastTick(ALPHA));
 
             hosts.lab().pass();
+            pair.awaitOutput(ALPHA, "understudy status", "web +alpha +Running");
             awaitActive(ALPHA);
             if (before.equals(pid(ALPHA))) {
                 assertTrue(lastTick(ALPHA) > frozenAt);
@@ -291,7 +294,7 @@ class ContainersGuideIT {
                     "(?s)^(?=.*\"active\":\"%s\")(?=.*\"promotable\":true)(?=.*\"name\":\"%s\")"
                             .formatted(active, instance));
         }
-        pair.awaitOutput(CLIENT, GET + " -o /dev/null -w '%{http_code}'", "\\b(200|404)$");
+        pair.awaitOutput(CLIENT, get + " -o /dev/null -w '%{http_code}'", "\\b(200|404)$");
     }
 
     private void awaitNoAlarm() {

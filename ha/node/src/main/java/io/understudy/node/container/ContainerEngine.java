@@ -189,7 +189,9 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(runtime.program()));
         command.addAll(arguments);
-        String name = runtime.program() + " " + arguments.get(0);
+        String name =
+                String.join(
+                        " ", command.stream().takeWhile(word -> !word.startsWith("-")).toList());
         CommandResult result =
                 runner.run(
                         new Launch(
