@@ -478,9 +478,7 @@ class PresenceIT {
                         state.servers().stream()
                                 .allMatch(one -> one.works() && one.report().linked()));
         command("fallback", FIRST);
-        until(
-                "the single one has followed both redirects",
-                () -> single.after("online").size() == 4);
+        until("the single one has moved", () -> single.after("online").size() > 2);
         lines.cancel(false);
         writing.submit(() -> null).get();
         List<String> all =
@@ -492,6 +490,12 @@ class PresenceIT {
                     () -> client.after("acknowledged").containsAll(all));
             assertEquals(all, client.after("got"));
         }
+
+        // Only a client with nothing to acknowledge is sure to be redirected.
+        awaitAtHome();
+        command("switchover", FIRST);
+        String ahead = cluster.layout().address(BETA);
+        until("the single one is redirected", () -> single.after("online").contains(ahead));
 
         dual.endInput();
         command("users", "remove", "single");
