@@ -56,6 +56,8 @@ public final class OnDemandIndex {
                 BoundSql.change(
                         connection,
                         "CREATE INDEX CONCURRENTLY " + name + " ON radacct " + definition);
+                // Until then the planner knows nothing of an expression in it.
+                BoundSql.change(connection, "ANALYZE radacct");
             }
             if (replaced.isPresent()) {
                 BoundSql.change(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + replaced.get());

@@ -99,7 +99,6 @@ class QuotaBenchmarkTest {
         OnDemandIndex index = UsageRepository.index();
         index.request();
         index.build(QuotaTables.writable(postgres::place));
-        postgres.query("ANALYZE radacct");
         System.out.printf(
                 "%d rows: loaded and indexed in %d s%n",
                 rows, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
