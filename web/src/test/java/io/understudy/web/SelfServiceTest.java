@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ class SelfServiceTest {
             String method, String path, String session, Map<String, String> body) throws Exception {
         return server.send(
                 server.securely("/self-service" + path)
+                        .timeout(Duration.ofSeconds(120))
                         .header("X-Self-Service", session)
                         .method(
                                 method,
