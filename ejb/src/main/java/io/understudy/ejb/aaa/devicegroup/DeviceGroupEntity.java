@@ -19,6 +19,7 @@ public class DeviceGroupEntity {
     @NotBlank(message = "MISSING")
     private String name;
 
+    @SuppressWarnings("unused") // JPA reads it.
     private int position;
 
     @Convert(converter = TextArrayConverter.class)
