@@ -34,11 +34,7 @@ public final class OtpToken {
         /** The code is valid, but it or a later one was accepted before. */
         USED,
         /** There were too many wrong codes, so this one was not checked. */
-        THROTTLED;
-
-        public boolean isAccepted() {
-            return this == ACCEPTED || this == RECOVERED;
-        }
+        THROTTLED
     }
 
     /** A result counts only once its state has replaced the previous one, atomically. */

@@ -115,7 +115,7 @@ class ContainersGuideIT {
         assertEquals("", engines.run(ALPHA, "ps --quiet"));
 
         pair.follow("containers.md", "Update the image", typist);
-        assertContains("version 2 on beta", hosts.type(ALPHA, "understudy log site web"));
+        pair.awaitOutput(ALPHA, "understudy log site web", "version 2 on beta");
         pair.awaitOutput(BETA, "understudy status --services", "CPU [0-9.]+ %, memory [0-9.]+ .iB");
         pair.awaitOutput(ALPHA, "understudy audit --json", "Pulled the image of web of site");
         awaitActive(BETA);
@@ -144,7 +144,7 @@ class ContainersGuideIT {
         hosts.type(ALPHA, "understudy service pull site web");
         pair.awaitOutput(ALPHA, ALARMS, "CONTAINER_IMAGE_PENDING");
         hosts.type(ALPHA, "understudy service restart site web --node beta");
-        assertContains("version 2.1 on beta", hosts.type(ALPHA, "understudy log site web"));
+        pair.awaitOutput(ALPHA, "understudy log site web", "version 2.1 on beta");
         awaitNoAlarm();
     }
 

@@ -12,6 +12,100 @@ security:
 - sessionCookie: []
   sessionHeader: []
 paths:
+  /api/v1/aaa/device-group:
+    put:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupUpdate"
+      summary: "Update a device group"
+      description: "Omitted lists are cleared. A stale 'version' gives 409."
+      x-permission: "aaa.devices.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the device group"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusDeviceGroupRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusDeviceGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupDelete"
+      summary: "Delete a device group that no check names"
+      x-permission: "aaa.devices.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the device group"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusDeviceGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/device-groups:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupList"
+      summary: "List device groups (huntgroups), in the order in which they are matched"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/RadiusDeviceGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "radiusDeviceGroupCreate"
+      summary: "Create a device group"
+      x-permission: "aaa.devices.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusDeviceGroupRequest"
+      responses:
+        "201":
+          description: "Created"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusDeviceGroup"
+        "409":
+          description: "The name is in use"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/devices:
     get:
       tags:
@@ -130,6 +224,35 @@ paths:
                 $ref: "#/components/schemas/NetworkDevice"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/dictionary:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeSearchDictionary"
+      summary: "Find up to 30 attributes in the dictionaries, with their named values"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "text"
+        in: "query"
+        description: "Part of the name"
+        schema:
+          type: "string"
+      - name: "reply"
+        in: "query"
+        description: "For a reply instead of a check"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/AttributeDefinition"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/group:
     put:
       tags:
@@ -159,6 +282,58 @@ paths:
                 type: "array"
                 items:
                   $ref: "#/components/schemas/NetworkGroup"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/group/attributes:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeOfGroup"
+      summary: "Get a group's check and reply attributes, with secrets masked"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeUpdateGroup"
+      summary: "Replace a group's check and reply attributes"
+      description: "A row with an 'id' and without a 'value' keeps its value. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AttributesRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/groups:
@@ -376,6 +551,106 @@ paths:
                 $ref: "#/components/schemas/PastImport"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/limits/group:
+    put:
+      tags:
+      - "aaa"
+      operationId: "quotaUpdateGroupLimits"
+      summary: "Set the quotas and pools of a new or existing group"
+      description: "Omitted fields are cleared. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusLimitsRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/limits/groups:
+    get:
+      tags:
+      - "aaa"
+      operationId: "quotaListGroupLimits"
+      summary: "List the quotas and pools of all groups"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/limits/user:
+    get:
+      tags:
+      - "aaa"
+      operationId: "quotaGetUserLimits"
+      summary: "Get a user's own quotas and pools"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "aaa"
+      operationId: "quotaUpdateUserLimits"
+      summary: "Set a user's own quotas and pools"
+      description: "Omitted fields are cleared. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RadiusLimitsRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RadiusLimits"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/logins:
     get:
       tags:
@@ -413,6 +688,34 @@ paths:
                 $ref: "#/components/schemas/LoginEntries"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/logins/{id}/explanation:
+    get:
+      tags:
+      - "aaa"
+      operationId: "loginExplanationExplain"
+      summary: "Show the rules that a login reached, in order, and the one that decided"
+      description: "'basis' says whether they were recorded at the time or evaluated again now."
+      x-permission: "aaa.read"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      - name: "current"
+        in: "query"
+        description: "Use today's rules even if those of the time were recorded"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LoginExplanation"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/migrations:
     post:
       tags:
@@ -446,6 +749,98 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/MigrationReport"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/pools:
+    get:
+      tags:
+      - "aaa"
+      operationId: "ipPoolListPools"
+      summary: "List IP pools with their use"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/IpPool"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "ipPoolAddRange"
+      summary: "Add a range to a new or existing IP pool"
+      x-permission: "aaa.devices.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PoolRangeRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IpPool"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "ipPoolRemoveRange"
+      summary: "Remove a range from an IP pool, or the whole pool"
+      description: "Returns what is left of it. Open sessions keep their addresses."
+      x-permission: "aaa.devices.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the pool"
+        required: true
+        schema:
+          type: "string"
+      - name: "range"
+        in: "query"
+        description: "The range; without it, the whole pool"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IpPool"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/pools/leases:
+    get:
+      tags:
+      - "aaa"
+      operationId: "ipPoolListLeases"
+      summary: "List the first 1,000 taken addresses of an IP pool"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "The name of the pool"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/PoolLease"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/sessions:
@@ -557,6 +952,80 @@ paths:
                 $ref: "#/components/schemas/LoginFigures"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/totp:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusTotpStatus"
+      summary: "Get whether a user has a TOTP token"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpStatus"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "radiusTotpEnrol"
+      summary: "Give a user a TOTP token"
+      description: "The secret and the recovery codes are shown only in this response."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IssuedTotp"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "radiusTotpReset"
+      summary: "Remove a user's TOTP token and recovery codes"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpStatus"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/trial:
     post:
       tags:
@@ -577,6 +1046,29 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TrialOutcome"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/usage:
+    get:
+      tags:
+      - "aaa"
+      operationId: "quotaGetUsage"
+      summary: "Get the quotas that apply to a user, and their use"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UserUsage"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/user:
@@ -650,6 +1142,58 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/NetworkUser"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/user/attributes:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeOfUser"
+      summary: "Get a user's check and reply attributes, with secrets masked"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "aaa"
+      operationId: "radiusAttributeUpdateUser"
+      summary: "Replace a user's check and reply attributes"
+      description: "A row with an 'id' and without a 'value' keeps its value. A stale 'version' gives 409."
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AttributesRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttributeLists"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/users:
@@ -797,6 +1341,190 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/NetworkUser"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches:
+    get:
+      tags:
+      - "aaa"
+      operationId: "voucherListBatches"
+      summary: "List voucher batches, newest first"
+      x-permission: "aaa.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/VoucherBatch"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "aaa"
+      operationId: "voucherCreateBatch"
+      summary: "Create up to 1,000 vouchers from a plan"
+      x-permission: "aaa.users.change"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/VoucherBatchRequest"
+      responses:
+        "201":
+          description: "Created"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatch"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}:
+    get:
+      tags:
+      - "aaa"
+      operationId: "voucherGetBatch"
+      summary: "Get a batch with the use of each voucher, without codes"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatchDetails"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "aaa"
+      operationId: "voucherDeleteBatch"
+      summary: "Delete a batch with its users, and disconnect their sessions"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatch"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/codes:
+    get:
+      tags:
+      - "aaa"
+      operationId: "voucherExportCodes"
+      summary: "Export the unused vouchers of a batch with their codes as CSV"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            text/csv:
+              schema:
+                type: "string"
+                format: "binary"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/printouts:
+    post:
+      tags:
+      - "aaa"
+      operationId: "voucherPrintCodes"
+      summary: "Get the unused vouchers of a batch with their codes, for printing"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/VoucherCard"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/vouchers:
+    delete:
+      tags:
+      - "aaa"
+      operationId: "voucherRevokeBatch"
+      summary: "Revoke all vouchers of a batch, and disconnect their sessions"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatchDetails"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/voucher-batches/{id}/vouchers/{name}:
+    delete:
+      tags:
+      - "aaa"
+      operationId: "revokeVoucher"
+      summary: "Revoke a voucher, and disconnect its sessions"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoucherBatchDetails"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/aaa/why:
@@ -5272,6 +6000,28 @@ paths:
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/people/accounts/{name}/totp:
+    delete:
+      tags:
+      - "people"
+      operationId: "peopleResetTotp"
+      summary: "Remove an account's TOTP token and recovery codes, and end its sessions"
+      x-permission: "people.change"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/people/links:
     post:
       tags:
@@ -5963,6 +6713,145 @@ paths:
                   type: "string"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/self-service:
+    get:
+      tags:
+      - "self-service"
+      operationId: "selfServiceSite"
+      summary: "Get the cluster's name if self-service is on"
+      security: []
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSite"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/account:
+    get:
+      tags:
+      - "self-service"
+      operationId: "selfServiceAccount"
+      summary: "Get the signed-in RADIUS user's usage and quotas"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceAccount"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/password:
+    put:
+      tags:
+      - "self-service"
+      operationId: "selfServiceChangePassword"
+      summary: "Change the signed-in RADIUS user's password"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SelfServicePassword"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSession"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/session:
+    post:
+      tags:
+      - "self-service"
+      operationId: "selfServiceSignIn"
+      summary: "Sign in to self-service as a RADIUS user, over HTTPS"
+      description: "`CODE_NEEDED` asks to repeat the request with `code`."
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SelfServiceSignIn"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSession"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/totp:
+    put:
+      tags:
+      - "self-service"
+      operationId: "selfServiceEnrol"
+      summary: "Enrol or replace the signed-in RADIUS user's TOTP token"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpEnrolment"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SelfServiceSession"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/self-service/totp/secret:
+    get:
+      tags:
+      - "self-service"
+      operationId: "selfServiceSecret"
+      summary: "Generate a TOTP secret for the signed-in RADIUS user; nothing is stored"
+      security: []
+      parameters:
+      - name: "X-Self-Service"
+        in: "header"
+        description: "The `session` of the last sign-in or change"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpSecret"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/services:
     get:
       tags:
@@ -6191,7 +7080,7 @@ paths:
       - "session"
       operationId: "sessionSignIn"
       summary: "Sign in with name and password, over HTTPS"
-      description: "Sets a cookie. Send it with each request, with `half` of the response as `X-Session`."
+      description: "Sets a cookie. Send it with each request, with `half` of the response as `X-Session`. `CODE_NEEDED` asks to repeat the request with `code`."
       security: []
       requestBody:
         required: true
@@ -6377,6 +7266,81 @@ paths:
         "403":
           description: "Not authenticated as the same user"
           $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/session/totp:
+    get:
+      tags:
+      - "session"
+      operationId: "ownTotpStatus"
+      summary: "Get whether the caller's account has a TOTP token"
+      x-permission: "own"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpState"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      tags:
+      - "session"
+      operationId: "ownTotpEnrol"
+      summary: "Enrol a TOTP token for the caller, and end their other sessions"
+      x-permission: "own"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpEnrolment"
+      responses:
+        "200":
+          description: "Enrolled, and signed in again"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpEnrolled"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/session/totp/removal:
+    post:
+      tags:
+      - "session"
+      operationId: "ownTotpRemove"
+      summary: "Remove the caller's TOTP token, and end their other sessions"
+      x-permission: "own"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpRemoval"
+      responses:
+        "200":
+          description: "Removed, and signed in again"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/session/totp/secret:
+    get:
+      tags:
+      - "session"
+      operationId: "ownTotpSecret"
+      summary: "Generate a TOTP secret for an enrolment; nothing is stored"
+      x-permission: "own"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TotpSecret"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/session/ways:
@@ -6801,8 +7765,11 @@ components:
         version:
           type: "integer"
           format: "int64"
+        totp:
+          type: "boolean"
       required:
       - "version"
+      - "totp"
     AcknowledgeRequest:
       type: "object"
       properties:
@@ -6987,6 +7954,116 @@ components:
           - "string"
           - "null"
         state:
+          type:
+          - "string"
+          - "null"
+    AttributeDefinition:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        type:
+          type:
+          - "string"
+          - "null"
+        op:
+          type:
+          - "string"
+          - "null"
+        values:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+    AttributeLists:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributeListsStoredAttribute"
+        replies:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributeListsStoredAttribute"
+        version:
+          type:
+          - "string"
+          - "null"
+    AttributeListsStoredAttribute:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+        attribute:
+          type:
+          - "string"
+          - "null"
+        op:
+          type:
+          - "string"
+          - "null"
+        value:
+          type:
+          - "string"
+          - "null"
+        hidden:
+          type: "boolean"
+        problem:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "id"
+      - "hidden"
+    AttributesRequest:
+      type: "object"
+      properties:
+        checks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributesRequestEditedAttribute"
+        replies:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/AttributesRequestEditedAttribute"
+        version:
+          type:
+          - "string"
+          - "null"
+    AttributesRequestEditedAttribute:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+        attribute:
+          type:
+          - "string"
+          - "null"
+        op:
+          type:
+          - "string"
+          - "null"
+        value:
           type:
           - "string"
           - "null"
@@ -10882,6 +11959,32 @@ components:
           - "null"
       required:
       - "leftMillis"
+    IpPool:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        ranges:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        size:
+          type: "integer"
+          format: "int64"
+        inUse:
+          type: "integer"
+          format: "int64"
+        reserved:
+          type: "integer"
+          format: "int64"
+      required:
+      - "size"
+      - "inUse"
+      - "reserved"
     IssuedLicence:
       type: "object"
       properties:
@@ -10925,6 +12028,23 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/LicenceFile"
+    IssuedTotp:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        token:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/TotpSecret"
+        recoveryCodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
     JobDevice:
       type: "object"
       properties:
@@ -11452,6 +12572,39 @@ components:
       required:
       - "id"
       - "accepted"
+    LoginExplanation:
+      type: "object"
+      properties:
+        login:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LoginEntry"
+        basis:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LoginExplanationBasis"
+        recorded:
+          type: "boolean"
+        evaluation:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RuleEvaluation"
+        reason:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LoginReason"
+        rule:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "recorded"
+    LoginExplanationBasis:
+      type: "string"
+      enum:
+      - "RECORDED"
+      - "CURRENT"
+      - "PROXIED"
     LoginFigures:
       type: "object"
       properties:
@@ -12475,6 +13628,37 @@ components:
           - "null"
           items: {}
           description: "The arguments of the message: each a text, or a Phrase"
+    PoolLease:
+      type: "object"
+      properties:
+        address:
+          type:
+          - "string"
+          - "null"
+        state:
+          type:
+          - "string"
+          - "null"
+        user:
+          type:
+          - "string"
+          - "null"
+    PoolRangeRequest:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        range:
+          type:
+          - "string"
+          - "null"
+        prefixLength:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
     PreflightCheck:
       type: "object"
       properties:
@@ -12980,6 +14164,191 @@ components:
             $ref: "#/components/schemas/PublishCheck"
       required:
       - "ready"
+    QuotaSetting:
+      type: "object"
+      properties:
+        attribute:
+          type:
+          - "string"
+          - "null"
+        limit:
+          type:
+          - "string"
+          - "null"
+        reply:
+          type:
+          - "string"
+          - "null"
+    QuotaUsage:
+      type: "object"
+      properties:
+        attribute:
+          type:
+          - "string"
+          - "null"
+        measure:
+          type:
+          - "string"
+          - "null"
+        period:
+          type:
+          - "string"
+          - "null"
+        limit:
+          type: "integer"
+          format: "int64"
+        used:
+          type: "integer"
+          format: "int64"
+        resets:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "limit"
+      - "used"
+    RadiusDeviceGroup:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        position:
+          type: "integer"
+          format: "int32"
+        devices:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        users:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        groups:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        conditions:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        version:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "position"
+    RadiusDeviceGroupRequest:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        position:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        devices:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        users:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        groups:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        conditions:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        version:
+          type:
+          - "string"
+          - "null"
+    RadiusLimits:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaSetting"
+        throttle:
+          type:
+          - "string"
+          - "null"
+        pool:
+          type:
+          - "string"
+          - "null"
+        framedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        delegatedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        version:
+          type:
+          - "string"
+          - "null"
+    RadiusLimitsRequest:
+      type: "object"
+      properties:
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaSetting"
+        throttle:
+          type:
+          - "string"
+          - "null"
+        pool:
+          type:
+          - "string"
+          - "null"
+        framedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        delegatedPrefixPool:
+          type:
+          - "string"
+          - "null"
+        version:
+          type:
+          - "string"
+          - "null"
     Readiness:
       type: "object"
       properties:
@@ -13241,6 +14610,65 @@ components:
           - "null"
           items:
             type: "string"
+    RuleEvaluation:
+      type: "object"
+      properties:
+        request:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        steps:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/RuleStep"
+        shortened:
+          type: "boolean"
+      required:
+      - "shortened"
+    RuleStep:
+      type: "object"
+      properties:
+        kind:
+          type:
+          - "string"
+          - "null"
+        name:
+          type:
+          - "string"
+          - "null"
+        matched:
+          type: "boolean"
+        rows:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/RuleStepRuleRow"
+      required:
+      - "matched"
+    RuleStepRuleRow:
+      type: "object"
+      properties:
+        rule:
+          type:
+          - "string"
+          - "null"
+        reply:
+          type: "boolean"
+        text:
+          type:
+          - "string"
+          - "null"
+        actual:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "reply"
     RunRequest:
       type: "object"
       properties:
@@ -13293,6 +14721,79 @@ components:
       - "exclusive"
       - "done"
       - "total"
+    SelfServiceAccount:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        ends:
+          type:
+          - "string"
+          - "null"
+        totp:
+          type: "boolean"
+        recoveryCodesLeft:
+          type: "integer"
+          format: "int32"
+        usage:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/UserUsage"
+      required:
+      - "totp"
+      - "recoveryCodesLeft"
+    SelfServicePassword:
+      type: "object"
+      properties:
+        password:
+          type:
+          - "string"
+          - "null"
+        fresh:
+          type:
+          - "string"
+          - "null"
+    SelfServiceSession:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        session:
+          type:
+          - "string"
+          - "null"
+        recoveryCodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+    SelfServiceSignIn:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        password:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+    SelfServiceSite:
+      type: "object"
+      properties:
+        cluster:
+          type:
+          - "string"
+          - "null"
     ServerNameRequest:
       type: "object"
       properties:
@@ -13893,6 +15394,10 @@ components:
           type:
           - "string"
           - "null"
+        code:
+          type:
+          - "string"
+          - "null"
     SignInSettingsProvider:
       type: "object"
       properties:
@@ -14245,6 +15750,103 @@ components:
           type:
           - "string"
           - "null"
+    TotpEnrolled:
+      type: "object"
+      properties:
+        recoveryCodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        half:
+          type:
+          - "string"
+          - "null"
+    TotpEnrolment:
+      type: "object"
+      properties:
+        password:
+          type:
+          - "string"
+          - "null"
+        secret:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+    TotpRemoval:
+      type: "object"
+      properties:
+        password:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+    TotpRequest:
+      type: "object"
+      properties:
+        secret:
+          type:
+          - "string"
+          - "null"
+    TotpSecret:
+      type: "object"
+      properties:
+        secret:
+          type:
+          - "string"
+          - "null"
+        uri:
+          type:
+          - "string"
+          - "null"
+        qr:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+    TotpState:
+      type: "object"
+      properties:
+        enabled:
+          type: "boolean"
+        recoveryCodesLeft:
+          type: "integer"
+          format: "int32"
+      required:
+      - "enabled"
+      - "recoveryCodesLeft"
+    TotpStatus:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        enabled:
+          type: "boolean"
+        since:
+          type:
+          - "string"
+          - "null"
+        recoveryCodesLeft:
+          type: "integer"
+          format: "int32"
+        throttledSeconds:
+          type: "integer"
+          format: "int64"
+      required:
+      - "enabled"
+      - "recoveryCodesLeft"
+      - "throttledSeconds"
     TrapSettings:
       type: "object"
       properties:
@@ -14515,6 +16117,155 @@ components:
           - "null"
       required:
       - "total"
+    UserUsage:
+      type: "object"
+      properties:
+        user:
+          type:
+          - "string"
+          - "null"
+        access:
+          type:
+          - "string"
+          - "null"
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaUsage"
+        monthSeconds:
+          type: "integer"
+          format: "int64"
+        monthInput:
+          type: "integer"
+          format: "int64"
+        monthOutput:
+          type: "integer"
+          format: "int64"
+      required:
+      - "monthSeconds"
+      - "monthInput"
+      - "monthOutput"
+    Voucher:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        state:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/VoucherState"
+        firstUse:
+          type:
+          - "string"
+          - "null"
+        seconds:
+          type: "integer"
+          format: "int64"
+        bytes:
+          type: "integer"
+          format: "int64"
+      required:
+      - "seconds"
+      - "bytes"
+    VoucherBatch:
+      type: "object"
+      properties:
+        id:
+          type: "integer"
+          format: "int64"
+        plan:
+          type:
+          - "string"
+          - "null"
+        title:
+          type:
+          - "string"
+          - "null"
+        count:
+          type: "integer"
+          format: "int32"
+        expires:
+          type:
+          - "string"
+          - "null"
+        created:
+          type:
+          - "string"
+          - "null"
+        creator:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "id"
+      - "count"
+    VoucherBatchDetails:
+      type: "object"
+      properties:
+        batch:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/VoucherBatch"
+        vouchers:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Voucher"
+    VoucherBatchRequest:
+      type: "object"
+      properties:
+        plan:
+          type:
+          - "string"
+          - "null"
+        count:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        title:
+          type:
+          - "string"
+          - "null"
+        expires:
+          type:
+          - "string"
+          - "null"
+    VoucherCard:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        code:
+          type:
+          - "string"
+          - "null"
+        quotas:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/QuotaSetting"
+        expires:
+          type:
+          - "string"
+          - "null"
+    VoucherState:
+      type: "string"
+      enum:
+      - "UNUSED"
+      - "ACTIVE"
+      - "USED_UP"
+      - "EXPIRED"
+      - "REVOKED"
+      - "DELETED"
     Wanted:
       type: "object"
       properties:

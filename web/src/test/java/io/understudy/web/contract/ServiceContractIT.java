@@ -64,7 +64,7 @@ class ServiceContractIT {
                                 one.file()
                                         .getFileName()
                                         .toString()
-                                        .startsWith(System.getProperty("understudy.scenario", "")))
+                                        .matches("(" + System.getProperty("understudy.scenario", "") + ").*"))
                 .map(one -> dynamicTest(one.file().getFileName().toString(), () -> play(one)));
     }
 

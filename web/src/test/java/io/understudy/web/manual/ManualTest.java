@@ -42,8 +42,9 @@ class ManualTest {
                         .results()
                         .collect(
                                 Collectors.toMap(entry -> entry.group(1), entry -> entry.group(2)));
+        // The self-service page is for RADIUS users, who have no access to the manual.
         assertEquals(
-                names(WEBAPP, ".html"),
+                names(WEBAPP, ".html").stream().filter(name -> !name.startsWith("self-service/")).toList(),
                 help.keySet().stream().sorted().toList(),
                 "List every page in page/help.js");
         assertEquals(
