@@ -78,6 +78,7 @@ class RadiusPolicyPagesTest {
             browser.until("document.querySelector('#device-groups td')");
             browser.look("radius-device-groups");
 
+            radius.query("ALTER TABLE radpostauth ADD COLUMN IF NOT EXISTS explanation text");
             radius.query(
                     """
                     UPDATE radpostauth SET explanation = '{"request": ["NAS-Port = 14"], "steps": [
