@@ -64,7 +64,11 @@ class ServiceContractIT {
                                 one.file()
                                         .getFileName()
                                         .toString()
-                                        .matches("(" + System.getProperty("understudy.scenario", "") + ").*"))
+                                        .matches(
+                                                "("
+                                                        + System.getProperty(
+                                                                "understudy.scenario", "")
+                                                        + ").*"))
                 .map(one -> dynamicTest(one.file().getFileName().toString(), () -> play(one)));
     }
 

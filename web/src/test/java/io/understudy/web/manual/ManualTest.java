@@ -44,7 +44,9 @@ class ManualTest {
                                 Collectors.toMap(entry -> entry.group(1), entry -> entry.group(2)));
         // The self-service page is for RADIUS users, who have no access to the manual.
         assertEquals(
-                names(WEBAPP, ".html").stream().filter(name -> !name.startsWith("self-service/")).toList(),
+                names(WEBAPP, ".html").stream()
+                        .filter(name -> !name.startsWith("self-service/"))
+                        .toList(),
                 help.keySet().stream().sorted().toList(),
                 "List every page in page/help.js");
         assertEquals(
