@@ -52,7 +52,7 @@ class PresenceGroupsIT {
 
     /** Four nodes keep a small host busy, which must not look like a failure. */
     private static final String TIMERS =
-            "timers: { lease: 8s, service-delay: 30s, start-limit: 4m }\n";
+            "timers: { lease: 8s, service-delay: 90s, start-limit: 4m }\n";
 
     /** Longer than an automatic failover takes. */
     private static final Duration NO_FAILOVER = Duration.ofSeconds(15);
@@ -89,7 +89,8 @@ class PresenceGroupsIT {
         command("beta", "enable presence --yes --set presence.domain=" + ChatSite.DOMAIN);
         assertRefused(
                 "already runs presence", "enable presence --group branch --nodes gamma,beta --yes");
-        command("beta", "enable presence --group branch --nodes gamma,delta --yes");
+        // The new group has the default timers, so its start is awaited only after the next step.
+        run("beta", "enable presence --group branch --nodes gamma,delta --yes --wait 1s");
         // The file omits the enabled services, which are kept.
         shape.apply("beta", FURTHER_GROUP + TIMERS);
         assertTrue(
