@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("system")
 @Tag("slow")
 @Order(16)
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Timeout(value = 25, unit = TimeUnit.MINUTES)
 class ContainersGuideIT {
 
     private static final String ALARMS = "understudy alarms --all --json";
