@@ -31,6 +31,23 @@ const LOGIN_MILLIS = 180000;
  * @property {(error: unknown) => void} [onError] an attempt has failed, and is repeated
  */
 
+/**
+ * Counts the replies to requests as handled stanzas, which the library omits. With too low a count,
+ * the server sends the last messages again after a failover.
+ * @param {any} xmpp
+ */
+function countReplies(xmpp) {
+  const management = xmpp.streamManagement;
+  let before = 0;
+  xmpp.prependListener("element", () => { before = management.inbound; });
+  xmpp.on("element", (/** @type {Element} */ element) => {
+    const isReply = element.is("iq") && ["result", "error"].includes(element.attrs.type);
+    if (isReply && management.enabled && management.inbound === before) {
+      management.inbound += 1;
+    }
+  });
+}
+
 /** One connection. It is never reconnected, because Failover decides where the next one goes. */
 class Session {
   closed = false;
@@ -59,6 +76,7 @@ class Session {
     this.xmpp = library.client({ service, domain, username, password, timeout: LOGIN_MILLIS });
     this.xmpp.reconnect.stop();
     this.xmpp.streamManagement.timeout = 0;
+    countReplies(this.xmpp);
     this.ended = new Promise((resolve) => { this.#end = resolve; });
     this.xmpp.on("disconnect", () => this.drop());
     this.xmpp.on("error", (/** @type {unknown} */ error) => { this.#error ??= error; });
