@@ -225,6 +225,6 @@ class RadiusPolicyCommandsTest {
                 "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'understudy-radius'");
         command.run("aaa device-groups set lab --allow-user a --position 1");
         assertEquals(
-                "lab", radius.query("SELECT name FROM understudy_device_group ORDER BY position"));
+                "lab", radius.query("SELECT name FROM understudy_huntgroup ORDER BY position"));
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** A device group, which FreeRADIUS calls a huntgroup. */
 @Entity
-@Table(name = "understudy_device_group")
+@Table(name = "understudy_huntgroup")
 public class DeviceGroupEntity {
 
     @Id

@@ -13,8 +13,8 @@ record DeviceGroupImport(Connection connection) {
         ManyRows.execute(
                 connection,
                 """
-                INSERT INTO understudy_device_group (name, position)
-                SELECT name, n + (SELECT coalesce(max(position), 0) FROM understudy_device_group)
+                INSERT INTO understudy_huntgroup (name, position)
+                SELECT name, n + (SELECT coalesce(max(position), 0) FROM understudy_huntgroup)
                 FROM unnest(?) WITH ORDINALITY u (name, n)
                 """,
                 rows);
@@ -25,7 +25,7 @@ record DeviceGroupImport(Connection connection) {
         ManyRows.execute(
                 connection,
                 """
-                UPDATE understudy_device_group g SET %1$s = g.%1$s || r.lines
+                UPDATE understudy_huntgroup g SET %1$s = g.%1$s || r.lines
                 FROM (SELECT name, array_agg(line ORDER BY n) AS lines
                     FROM unnest(?, ?) WITH ORDINALITY u (name, line, n) GROUP BY name) r
                 WHERE g.name = r.name

@@ -29,7 +29,7 @@ final class MigrationRepository {
     private static final List<String> USER_TABLES =
             List.of("radcheck", "radreply", "radusergroup", "understudy_user");
     private static final List<String> GROUP_TABLES = List.of("radgroupcheck", "radgroupreply");
-    private static final List<String> DEVICE_GROUP_TABLES = List.of("understudy_device_group");
+    private static final List<String> DEVICE_GROUP_TABLES = List.of("understudy_huntgroup");
 
     /** The old server does not know of a token, and importing a user again must not lift it. */
     private static final String EXCEPT_TOTP =

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Creates and reads {@code understudy_device_group}. */
+/** Creates and reads {@code understudy_huntgroup}. */
 public final class DeviceGroupTable {
 
     /** Separate, because the older node of a rolling upgrade refuses a newer main schema. */
     private static final Schema SCHEMA =
-            new Schema(DeviceGroupTable.class, "understudy_device_group_schema", 1);
+            new Schema(DeviceGroupTable.class, "understudy_huntgroup_schema", 1);
 
     /** The application name of the database connections of releases without device groups. */
     private static final String OLDER_SERVER = "understudy-radius";
@@ -35,7 +35,7 @@ public final class DeviceGroupTable {
                 : BoundSql.all(
                         connection,
                         "SELECT name, devices, users, groups, conditions"
-                                + " FROM understudy_device_group ORDER BY position, name",
+                                + " FROM understudy_huntgroup ORDER BY position, name",
                         row ->
                                 new DeviceGroupRow(
                                         row.getString(1),
@@ -47,8 +47,7 @@ public final class DeviceGroupTable {
 
     /** Returns whether a server of this release has created the table yet. */
     public static boolean exists(Connection connection) throws SQLException {
-        return BoundSql.number(connection, "SELECT count(to_regclass('understudy_device_group'))")
-                > 0;
+        return BoundSql.number(connection, "SELECT count(to_regclass('understudy_huntgroup'))") > 0;
     }
 
     private static List<String> texts(ResultSet row, int column) throws SQLException {

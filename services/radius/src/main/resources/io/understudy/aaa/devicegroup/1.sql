@@ -1,6 +1,6 @@
 -- A request belongs to the first group, by position, that has a matching line in devices. If any of
 -- the other three lists has an element, a login must match one of those elements.
-CREATE TABLE IF NOT EXISTS understudy_device_group (
+CREATE TABLE IF NOT EXISTS understudy_huntgroup (
     name text PRIMARY KEY,
     position integer NOT NULL,
     devices text[] NOT NULL DEFAULT '{}',
@@ -10,14 +10,14 @@ CREATE TABLE IF NOT EXISTS understudy_device_group (
 );
 
 -- Changes no row, but fires the triggers that make the servers read devices and groups again.
-CREATE OR REPLACE FUNCTION understudy_device_group_changed() RETURNS trigger
+CREATE OR REPLACE FUNCTION understudy_huntgroup_changed() RETURNS trigger
     LANGUAGE plpgsql SECURITY DEFINER AS
 $$ BEGIN DELETE FROM radgroupcheck WHERE false; RETURN NULL; END $$;
 DO $$ BEGIN
-    EXECUTE format('ALTER FUNCTION understudy_device_group_changed() SET search_path = %I, pg_temp',
+    EXECUTE format('ALTER FUNCTION understudy_huntgroup_changed() SET search_path = %I, pg_temp',
         current_schema());
 END $$;
-DROP TRIGGER IF EXISTS understudy_device_group_changed ON understudy_device_group;
-CREATE TRIGGER understudy_device_group_changed
-    AFTER INSERT OR UPDATE OR DELETE OR TRUNCATE ON understudy_device_group
-    FOR EACH STATEMENT EXECUTE FUNCTION understudy_device_group_changed();
+DROP TRIGGER IF EXISTS understudy_huntgroup_changed ON understudy_huntgroup;
+CREATE TRIGGER understudy_huntgroup_changed
+    AFTER INSERT OR UPDATE OR DELETE OR TRUNCATE ON understudy_huntgroup
+    FOR EACH STATEMENT EXECUTE FUNCTION understudy_huntgroup_changed();
