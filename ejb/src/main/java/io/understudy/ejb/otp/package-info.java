@@ -1,2 +1,2 @@
-/** What console accounts and RADIUS users share when they set up an authenticator app. */
+/** Authenticator app enrolment, shared by console accounts and RADIUS users. */
 package io.understudy.ejb.otp;

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What operators ask of single services: start, stop, the end of the log, the image. */
+/** Operator requests for one service: start, stop, log tail and image pull. */
 public record ServiceRequests(
         NodeConfiguration node,
         ServiceLogs logs,

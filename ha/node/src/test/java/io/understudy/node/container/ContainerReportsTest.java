@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What follows from the nodes' reports about one container service. */
+/** Evaluates the nodes' reports about one container service. */
 class ContainerReportsTest {
 
     private static final Pull RUNNING = new Pull("nms:1", PullState.RUNNING, null, null);

@@ -3,7 +3,7 @@ package io.understudy.aaa.policy;
 import io.understudy.aaa.packet.Dictionary;
 import java.util.Optional;
 
-/** What a login gets from a pool. */
+/** The kind of address or prefix that a pool assigns. */
 public enum PoolType {
     ADDRESS("Pool-Name", "Framed-IP-Address"),
     FRAMED_PREFIX("Framed-Prefix-Pool", "Framed-IPv6-Prefix"),

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a quota counts, and over which period. Each type has a check attribute. */
+/** The measure and period of a quota. Each type has a check attribute. */
 public record QuotaType(Measure measure, Period period) {
 
     /** The time since the first session began. */
@@ -18,7 +18,7 @@ public record QuotaType(Measure measure, Period period) {
 
     private static final Map<String, QuotaType> BY_NAME = byName();
 
-    /** What is counted. Input is what the device receives from the user. */
+    /** The counted quantity. Input is traffic from the user to the device. */
     public enum Measure {
         TIME("Session"),
         VOLUME("Octets"),

@@ -4,7 +4,7 @@ import io.understudy.aaa.change.ChangeOutcome;
 import java.util.List;
 import java.util.Optional;
 
-/** What is done to a running session because of a quota. Stored by name. */
+/** The action that a quota triggers on a running session. Stored by name. */
 enum QuotaAction {
     DISCONNECT,
     THROTTLE,
@@ -13,7 +13,7 @@ enum QuotaAction {
     /** Ends a throttled session whose user has quota again; the next login gets the usual reply. */
     RESTORE;
 
-    /** What the user's quotas allow. */
+    /** The level of access that the user's quotas allow. */
     enum Access {
         FULL,
         THROTTLED,

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What FreeRADIUS's huntgroups lack. FreeRadiusComparisonTest covers what they have. */
+/** Tests features beyond huntgroups; FreeRadiusComparisonTest covers the rest. */
 class DeviceGroupsTest {
 
     private static final String SITE =

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a login gets for given balances, and what a running session gets after earlier actions. */
+/** Tests login verdicts for given balances, and actions on running sessions. */
 class QuotaVerdictsTest {
     private static final ZonedDateTime NOW = ZonedDateTime.parse("2026-12-23T12:00Z");
 
