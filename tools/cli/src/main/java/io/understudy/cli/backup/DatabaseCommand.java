@@ -106,11 +106,19 @@ abstract class DatabaseCommand implements Callable<Integer> {
         requireFree(port);
         Path root =
                 Files.createTempDirectory(workDirectory.toAbsolutePath(), "understudy-restored-");
-        try (ResourceStack resources = new ResourceStack()) {
+        ResourceStack resources = new ResourceStack();
+        // The hook ends the server, which wakes this thread. The process ends with the hook, so
+        // that must wait for whichever thread deletes the files.
+        Runnable remove =
+                () -> {
+                    synchronized (resources) {
+                        resources.close();
+                    }
+                };
+        try {
             resources.add(() -> DurableFile.removeTree(root));
             Runtime.getRuntime()
-                    .addShutdownHook(
-                            Threads.create("understudy-remove-database", resources::close));
+                    .addShutdownHook(Threads.create("understudy-remove-database", remove));
             Optional<Path> own = Optional.ofNullable(programs).map(Path::toAbsolutePath);
             DatabasePlace place =
                     DatabasePlace.offline(
@@ -142,6 +150,8 @@ abstract class DatabaseCommand implements Callable<Integer> {
                 console.say("archive.unlogged", store, UncopiedTables.list(database.emptyTables()));
             }
             session.with(database, database.open(port));
+        } finally {
+            remove.run();
         }
     }
 
