@@ -4,7 +4,7 @@
 
   <groupId>io.understudy</groupId>
   <artifactId>understudy</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Understudy</name>
   <description>High availability for two Linux servers.</description>
@@ -535,6 +535,19 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+        </plugin>
+        <!-- For the inventory of bin/package. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.1</version>
+          <configuration>
+            <outputFormat>json</outputFormat>
+            <includeLicenseText>true</includeLicenseText>
+            <includeProvidedScope>false</includeProvidedScope>
+            <outputReactorProjects>false</outputReactorProjects>
+            <skipAttach>true</skipAttach>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.understudy</groupId>
     <artifactId>understudy</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>understudy-dist</artifactId>
@@ -55,7 +55,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <stripVersion>true</stripVersion>
-          <overWriteSnapshots>true</overWriteSnapshots>
+          <overWriteReleases>true</overWriteReleases>
         </configuration>
         <executions>
           <execution>

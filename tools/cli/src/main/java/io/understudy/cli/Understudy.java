@@ -1,5 +1,6 @@
 package io.understudy.cli;
 
+import io.understudy.cluster.witness.ProductVersion;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -41,8 +42,7 @@ final class Understudy implements Callable<Integer> {
 
         @Override
         public String[] getVersion() {
-            String version = Understudy.class.getPackage().getImplementationVersion();
-            return new String[] {"Understudy " + (version == null ? "(not packaged)" : version)};
+            return new String[] {"Understudy " + ProductVersion.current()};
         }
     }
 }

@@ -8,7 +8,6 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.Path;
 import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PeerFacts;
-import io.understudy.core.peer.VersionSkew;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
 import io.understudy.os.threads.Threads;
@@ -358,7 +357,7 @@ public final class Heartbeat implements AutoCloseable {
         if (newProcess && !first) {
             tell(l -> l.restarted(peer));
         }
-        if (newProcess && !VersionSkew.between(version, beat.version()).same()) {
+        if (newProcess && !version.equals(beat.version())) {
             tell(l -> l.versionDiffers(peer, beat.version()));
         }
         tellContact(track);

@@ -89,7 +89,7 @@ record Introduction(String address, List<String> voters, String version) {
     }
 
     String encoded() {
-        return address + "|" + String.join(",", voters) + "|" + version;
+        return address + "|" + String.join(",", voters) + "|" + VersionSkew.announced(version);
     }
 
     /** Returns the introduction in a header; empty if it is none. */
@@ -97,7 +97,10 @@ record Introduction(String address, List<String> voters, String version) {
         String[] parts = text.split("\\|", -1);
         return parts.length == 3
                 ? Optional.of(
-                        new Introduction(parts[0], Arrays.asList(parts[1].split(",")), parts[2]))
+                        new Introduction(
+                                parts[0],
+                                Arrays.asList(parts[1].split(",")),
+                                VersionSkew.ofAnnounced(parts[2])))
                 : Optional.empty();
     }
 

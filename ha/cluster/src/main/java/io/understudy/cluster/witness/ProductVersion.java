@@ -13,7 +13,7 @@ public final class ProductVersion {
 
     private ProductVersion() {}
 
-    /** Returns the version, such as {@code 0.1.0}. */
+    /** Returns the version with its commit, such as {@code 1.0.0+67489ea5}. */
     public static String current() {
         return CURRENT;
     }
@@ -22,7 +22,10 @@ public final class ProductVersion {
         try (InputStream in = ProductVersion.class.getResourceAsStream(RESOURCE)) {
             Properties properties = new Properties();
             properties.load(in);
-            return properties.getProperty("version");
+            String commit = properties.getProperty("commit");
+            // Sources without their Git history have no commit.
+            return properties.getProperty("version")
+                    + (commit.matches("[0-9a-f]+") ? "+" + commit : "");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + RESOURCE, e);
         }

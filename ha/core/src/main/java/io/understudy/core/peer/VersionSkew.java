@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /**
  * How far the versions of two members may lie apart. Versions are {@code MAJOR.MINOR.PATCH}, with
- * anything after a dash. One minor apart is what a rolling upgrade makes: everything goes on,
- * failover included, so that members can be upgraded one after the other.
+ * anything after a dash or a plus sign. One minor apart is what a rolling upgrade makes: everything
+ * goes on, failover included, so that members can be upgraded one after the other. Version 1.0 is
+ * the one that follows 0.3.
  */
 public enum VersionSkew {
     /** The same text. */
@@ -21,7 +22,13 @@ public enum VersionSkew {
     REFUSED;
 
     private static final Pattern FORM =
-            Pattern.compile("([0-9]{1,6})\\.([0-9]{1,6})(?:\\.[0-9]{1,6})?(?:-.*)?");
+            Pattern.compile("([0-9]{1,6})\\.([0-9]{1,6})(?:\\.[0-9]{1,6})?(?:[-+].*)?");
+
+    private static final int[] LAST_BEFORE_1 = {0, 3};
+    private static final int[] FIRST_OF_1 = {1, 0};
+
+    /** Version 0.3 refuses another major version, so 1.0 introduces itself to it as 0.4. */
+    private static final String ALIAS_OF_1 = "0.4.0-";
 
     /** Returns how two versions stand to each other; the order does not matter. */
     public static VersionSkew between(String one, String other) {
@@ -30,11 +37,32 @@ public enum VersionSkew {
         }
         Optional<int[]> first = numbers(one);
         Optional<int[]> second = numbers(other);
-        if (first.isEmpty() || second.isEmpty() || first.get()[0] != second.get()[0]) {
+        if (first.isEmpty() || second.isEmpty()) {
             return REFUSED;
+        }
+        if (first.get()[0] != second.get()[0]) {
+            return crossesTo1(first.get(), second.get()) || crossesTo1(second.get(), first.get())
+                    ? MINOR
+                    : REFUSED;
         }
         int apart = Math.abs(first.get()[1] - second.get()[1]);
         return apart == 0 ? PATCH : apart == 1 ? MINOR : REFUSED;
+    }
+
+    private static boolean crossesTo1(int[] from, int[] to) {
+        return Arrays.equals(from, LAST_BEFORE_1) && Arrays.equals(to, FIRST_OF_1);
+    }
+
+    /** Returns a version as a member sends it when it connects. */
+    public static String announced(String version) {
+        return numbers(version).filter(found -> Arrays.equals(found, FIRST_OF_1)).isPresent()
+                ? ALIAS_OF_1 + version
+                : version;
+    }
+
+    /** Reverses {@link #announced}. */
+    public static String ofAnnounced(String text) {
+        return text.startsWith(ALIAS_OF_1 + "1.") ? text.substring(ALIAS_OF_1.length()) : text;
     }
 
     /** Returns whether one is of an earlier minor or major version than the other. */
@@ -48,11 +76,6 @@ public enum VersionSkew {
     /** Returns whether two members so far apart work together. */
     public boolean allowed() {
         return this != REFUSED;
-    }
-
-    /** Returns whether they are of the same minor version. */
-    public boolean same() {
-        return this == SAME || this == PATCH;
     }
 
     private static Optional<int[]> numbers(String version) {
