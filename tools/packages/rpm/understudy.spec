@@ -11,12 +11,13 @@ Name: @NAME@
 Version: @VERSION@
 Release: 1
 Summary: @SUMMARY@
+# The bundled components have further licences; see THIRD-PARTY-NOTICES.txt.
 License: Apache-2.0
 Group: System Environment/Daemons
 Packager: @PACKAGER@
 AutoReqProv: no
-Requires: (jre-21-headless or jre-17-headless or jre-25-headless)
-Requires: glibc >= 2.27, libstdc++, util-linux
+@UNLESS:runtime@Requires: (jre-21-headless or jre-17-headless or jre-25-headless)
+Requires: glibc >= 2.27, libstdc++, tzdata, util-linux
 Requires(post): coreutils, findutils, grep, sed
 Requires(preun): coreutils
 Conflicts: @OTHER@

@@ -26,6 +26,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public record PostgresBinaries(Path directory) {
                                 default -> System.getProperty("os.arch");
                             });
     private static final String COMPLETE = "complete";
+    private static final int KEPT_VERSIONS = 3;
     private static final Duration TAR_LIMIT = Duration.ofSeconds(60);
 
     /** Of the archive: it is read once, not for each database. */
@@ -142,7 +144,32 @@ public record PostgresBinaries(Path directory) {
                 FileLock lock = channel.lock()) {
             if (!lock.isValid() || !Files.exists(directory.resolve(COMPLETE))) {
                 unpack(cache, directory, jars);
+                removeOldVersions(cache);
             }
+        }
+    }
+
+    /** Keeps the new version, and those that a running server or a rollback may still use. */
+    private static void removeOldVersions(Path cache) throws IOException {
+        List<Path> old =
+                DurableFile.list(cache).stream()
+                        .filter(
+                                one ->
+                                        one.getFileName()
+                                                .toString()
+                                                .matches("postgresql-[0-9a-f]{16}"))
+                        .sorted(
+                                Comparator.comparingLong(
+                                                (Path one) ->
+                                                        one.resolve(COMPLETE)
+                                                                .toFile()
+                                                                .lastModified())
+                                        .reversed())
+                        .skip(KEPT_VERSIONS)
+                        .toList();
+        for (Path directory : old) {
+            Files.deleteIfExists(directory.resolve(COMPLETE));
+            DurableFile.removeTree(directory);
         }
     }
 

@@ -98,6 +98,11 @@ public record Distribution(Path home) {
         return home.resolve("understudy.ear");
     }
 
+    /** Returns what a package has in place of the EAR; see {@link NodeJars#assembleEar}. */
+    Path earDescriptor() {
+        return lib("ear").resolve("META-INF/application.xml");
+    }
+
     /** Returns the class path of this command. */
     public String commandClassPath() {
         return classPath("cli");

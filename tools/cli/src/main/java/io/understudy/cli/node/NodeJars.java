@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -58,6 +60,39 @@ final class NodeJars {
         }
         names.sort(null);
         return names;
+    }
+
+    /**
+     * Writes the EAR of a package, which has only its parts. The same parts give the same bytes.
+     */
+    static void assembleEar(Distribution parts, Path ear) throws IOException {
+        try (ZipOutputStream outer = new ZipOutputStream(Files.newOutputStream(ear));
+                ZipFile war = new ZipFile(parts.war().toFile())) {
+            // The jars are compressed already.
+            outer.setLevel(Deflater.NO_COMPRESSION);
+            outer.putNextEntry(undated("META-INF/application.xml"));
+            Files.copy(parts.earDescriptor(), outer);
+            outer.putNextEntry(undated(parts.war().getFileName().toString()));
+            ZipOutputStream whole = new ZipOutputStream(outer);
+            whole.setLevel(Deflater.NO_COMPRESSION);
+            for (ZipEntry entry : Collections.list(war.entries())) {
+                whole.putNextEntry(undated(entry.getName()));
+                try (InputStream in = war.getInputStream(entry)) {
+                    in.transferTo(whole);
+                }
+            }
+            for (Path jar : parts.jars(DIRECTORY)) {
+                whole.putNextEntry(undated(INNER + jar.getFileName()));
+                Files.copy(jar, whole);
+            }
+            whole.finish();
+        }
+    }
+
+    private static ZipEntry undated(String name) {
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
+        return entry;
     }
 
     private static boolean isPlain(String entry) {

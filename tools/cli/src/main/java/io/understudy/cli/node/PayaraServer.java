@@ -78,7 +78,8 @@ final class PayaraServer implements AppServer {
         if (!version.startsWith(MAJOR + ".")) {
             throw console.failure(ExitCode.FAILED, "server.version", absolute, version, MAJOR);
         }
-        if (!Files.isRegularFile(distribution.ear())) {
+        if (!Files.isRegularFile(distribution.ear())
+                && !Files.isRegularFile(distribution.earDescriptor())) {
             throw console.failure(ExitCode.FAILED, "distribution.missing", distribution.ear());
         }
         if (distribution.home().toString().matches(".*\\s.*")) {
@@ -177,7 +178,10 @@ final class PayaraServer implements AppServer {
 
     @Override
     public List<String> command(List<String> more) throws IOException {
-        String digest = digest(distribution.ear());
+        if (!ear().equals(distribution.ear())) {
+            NodeJars.assembleEar(distribution, ear());
+        }
+        String digest = digest(ear());
         String before = Files.readString(domain.resolve("config/domain.xml"));
         boolean present = before.contains("<application-ref ref=\"" + APPLICATION + '"');
         boolean current = present && before.contains(digest);
@@ -275,7 +279,13 @@ final class PayaraServer implements AppServer {
                 + " --property understudy.digest="
                 + digest
                 + " "
-                + distribution.ear();
+                + ear();
+    }
+
+    private Path ear() {
+        return Files.isRegularFile(distribution.ear())
+                ? distribution.ear()
+                : run.resolve("understudy.ear");
     }
 
     private static String digest(Path file) throws IOException {

@@ -1,0 +1,2 @@
+/** Programs that {@code bin/package} runs. */
+package io.understudy.cli.packaging;
