@@ -44,6 +44,7 @@ public final class BackupService implements AutoCloseable {
                     guarded(() -> threads.execute(() -> startCold(timer)));
                 });
         startCold(timer);
+        node.useForRehearsals(cluster::compareAndWait);
         node.checks().register("database-backups", CHECK_INTERVAL, cold::faults);
         node.checks().register("cluster-backups", CHECK_INTERVAL, cluster::faults);
     }

@@ -31,7 +31,8 @@ record NodeApiFactory(
         HostSubsystem host,
         RecoverySubsystem recovery,
         StatusSubsystem status,
-        SplitSubsystem splits) {
+        SplitSubsystem splits,
+        ProcedureSubsystem procedures) {
 
     /** Creates the operators' interface and registers its peer handlers. Call it once. */
     Node createOperatorApi(Witnesses witnesses) {
@@ -86,7 +87,9 @@ record NodeApiFactory(
                 hosts(),
                 pairing(),
                 splits.service(),
-                host.publishing());
+                host.publishing(),
+                procedures.upgrades(),
+                procedures.rehearsals());
     }
 
     /** Creates the interface for cold standby, access control and alerts. */
@@ -104,7 +107,8 @@ record NodeApiFactory(
                 status.views(),
                 context.checks(),
                 context.wall(),
-                context.nanos());
+                context.nanos(),
+                procedures.rehearsals()::compareBy);
     }
 
     private HostDesk hosts() {

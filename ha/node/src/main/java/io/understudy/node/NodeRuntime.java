@@ -70,7 +70,15 @@ public final class NodeRuntime implements AutoCloseable {
 
             NodeApiFactory apis =
                     new NodeApiFactory(
-                            context, executors, cluster, history, host, recovery, status, splits);
+                            context,
+                            executors,
+                            cluster,
+                            history,
+                            host,
+                            recovery,
+                            status,
+                            splits,
+                            ProcedureSubsystem.create(context, cluster, history, recovery, status));
             face =
                     apis.createOperatorApi(
                             CastingSubsystem.start(

@@ -20,6 +20,7 @@ import io.understudy.node.access.ColdData;
 import io.understudy.node.access.LastCopy;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
+import io.understudy.node.access.StandbyComparison;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.availability.AvailabilityHistory;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The running node as other features may use it. */
@@ -58,7 +60,8 @@ record SharedNode(
         ClusterViews views,
         AlarmChecks checks,
         Clock wall,
-        LongSupplier nanos)
+        LongSupplier nanos,
+        Consumer<StandbyComparison> rehearsals)
         implements NodeAccess {
 
     @Override
@@ -74,6 +77,11 @@ record SharedNode(
     @Override
     public void useForSplits(ColdData coldData) {
         loserData.use(coldData);
+    }
+
+    @Override
+    public void useForRehearsals(StandbyComparison comparison) {
+        rehearsals.accept(comparison);
     }
 
     @Override

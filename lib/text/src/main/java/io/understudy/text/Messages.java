@@ -42,6 +42,7 @@ public final class Messages {
                     "-policy",
                     "-hosts",
                     "-publish",
+                    "-procedures",
                     "-moves",
                     "-alarms",
                     "-traffic",

@@ -50,6 +50,8 @@ import io.understudy.cli.notice.NoticeCommands;
 import io.understudy.cli.people.PeopleCommands;
 import io.understudy.cli.presence.PresenceCommand;
 import io.understudy.cli.presence.UserCommands;
+import io.understudy.cli.procedure.RehearseCommands;
+import io.understudy.cli.procedure.UpgradeCommand;
 import io.understudy.cli.publish.PublishCheckCommand;
 import io.understudy.cli.radius.RadiusCommand;
 import io.understudy.cli.services.ServiceCommands;
@@ -184,6 +186,8 @@ public final class Main {
         tree.add("failback", c -> new MoveCommand(c, "fallback"));
         tree.add("fallback", c -> hidden(new MoveCommand(c, "fallback")));
         tree.add("recover", c -> new ActionCommand(c, "recover"));
+        tree.add("rehearse", RehearseCommands::create);
+        tree.add("upgrade", UpgradeCommand::create);
         tree.add("hold", HoldCommand::new);
         tree.add("release", ReleaseCommand::new);
         tree.add("pair", PairCommand::new);

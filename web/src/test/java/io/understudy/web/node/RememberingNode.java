@@ -693,6 +693,8 @@ public final class RememberingNode
                     () -> historyTime == null ? Instant.now() : historyTime,
                     Set::of);
 
+    public final FakeProcedures procedures = new FakeProcedures();
+
     /** Returns the node of which this is every part. */
     public Node node() {
         return new Node(
@@ -720,7 +722,9 @@ public final class RememberingNode
                             ErrorCode.NOT_FOUND,
                             Phrase.of("publish.nothing", instance),
                             Phrase.of("publish.nothing.next"));
-                });
+                },
+                procedures,
+                procedures);
     }
 
     /** Returns the accounts, sessions and audit log of this node. */

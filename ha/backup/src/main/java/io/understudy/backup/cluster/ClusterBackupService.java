@@ -11,6 +11,7 @@ import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupActivity;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
@@ -42,12 +43,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster backups of one node: answers requests, and starts what the schedule says is due. */
 public final class ClusterBackupService implements ClusterBackups, AutoCloseable {
+
+    private static final Duration COMPARE_LIMIT = Duration.ofHours(2);
 
     private final NodeAccess node;
     private final BackupPlanRepository plans;
@@ -271,6 +275,29 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     @Override
     public BackupRun compare(String instance, String by) throws RefusedException {
         return requests.compare(instance, by).view(Locale.ROOT);
+    }
+
+    /** Runs the content check of an instance. Returns its finding; empty if all is equal. */
+    public Optional<Phrase> compareAndWait(InstanceName instance, String by)
+            throws InterruptedException {
+        try {
+            String id = requests.compare(instance.value(), by).id();
+            for (long second = 0; second < COMPARE_LIMIT.toSeconds(); second++) {
+                TimeUnit.SECONDS.sleep(1);
+                states.exchange();
+                Optional<RunSummary> run =
+                        states.all().stream()
+                                .flatMap(state -> state.runs().stream())
+                                .filter(one -> one.id().equals(id))
+                                .findFirst();
+                if (run.isPresent() && run.get().ended() != null) {
+                    return Optional.ofNullable(run.get().error());
+                }
+            }
+            return Optional.of(Phrase.of("rehearsal.compare-late", COMPARE_LIMIT.toHours()));
+        } catch (RefusedException e) {
+            return Optional.of(e.message());
+        }
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.understudy.node.access.ColdData;
 import io.understudy.node.access.LastCopy;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.ServedRecord;
+import io.understudy.node.access.StandbyComparison;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
@@ -266,6 +267,11 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     @Override
     public void useForMoves(LastCopy offered) {
         // Nothing moves here.
+    }
+
+    @Override
+    public void useForRehearsals(StandbyComparison comparison) {
+        // This node runs no rehearsals.
     }
 
     @Override

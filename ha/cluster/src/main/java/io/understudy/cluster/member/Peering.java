@@ -65,6 +65,8 @@ public final class Peering implements AutoCloseable {
     private final ReplicatedConfiguration services;
     private final EventLog events;
     private final ReplicatedConfiguration backupState;
+    private final ReplicatedConfiguration procedures;
+    private final ReleaseSwitch releases;
     private final ProofOfDeath proof;
     private final Heartbeat heartbeat;
     private final Reports reports;
@@ -129,6 +131,8 @@ public final class Peering implements AutoCloseable {
             people = document(PEOPLE, node, data, clock, alarm);
             notices = document("notices", node, data, clock, alarm);
             services = document("services", node, data, clock, alarm);
+            procedures = document("procedures", node, data, clock, alarm);
+            releases = new ReleaseSwitch(node.name(), server, client);
             events =
                     parts.add(
                             new EventLog(
@@ -156,6 +160,7 @@ public final class Peering implements AutoCloseable {
                             consoleAuthority,
                             people,
                             notices,
+                            procedures,
                             services);
             registers =
                     new RegisterSet(
@@ -367,6 +372,16 @@ public final class Peering implements AutoCloseable {
     /** Returns the settings, keys and certificates of the built-in services. */
     public ReplicatedConfiguration services() {
         return services;
+    }
+
+    /** Returns the state of upgrades, and the schedules and reports of rehearsals. */
+    public ReplicatedConfiguration procedures() {
+        return procedures;
+    }
+
+    /** Returns what restarts members on another build. */
+    public ReleaseSwitch releases() {
+        return releases;
     }
 
     /** Returns the event log. */

@@ -31,6 +31,7 @@ final class PrivateData {
                     "member",
                     "notices",
                     "people",
+                    "procedures",
                     "removals",
                     "services");
     private static final List<String> OF_NODES =

@@ -23,7 +23,8 @@ public record StopPlan(List<ClusterView.Instance> movable, List<ClusterView.Inst
                 served.stream().filter(instance -> !canMove(instance)).toList());
     }
 
-    private static boolean canMove(ClusterView.Instance instance) {
+    /** Returns whether a switchover is possible now. */
+    public static boolean canMove(ClusterView.Instance instance) {
         return instance.hold() == null
                 && instance.actions() != null
                 && instance.actions().stream()

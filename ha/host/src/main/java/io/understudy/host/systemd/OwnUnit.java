@@ -2,6 +2,7 @@ package io.understudy.host.systemd;
 
 import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.SystemdUnitName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The systemd unit whose main process this is. */
 public final class OwnUnit {
@@ -30,7 +30,7 @@ public final class OwnUnit {
             return;
         }
         try {
-            Optional<String> unit = unitIn(Files.readAllLines(Path.of("/proc/self/cgroup")));
+            Optional<String> unit = SystemdUnitName.ofThisProcess();
             if (unit.isPresent()
                     && systemctl("show", "--property=MainPID,Restart", unit.get())
                             .containsAll(
@@ -63,15 +63,6 @@ public final class OwnUnit {
             Thread.currentThread().interrupt();
         }
         return false;
-    }
-
-    /** Returns the innermost service in the lines of {@code /proc/self/cgroup}. */
-    static Optional<String> unitIn(List<String> lines) {
-        return lines.stream()
-                .filter(line -> line.startsWith("0::") || line.contains(":name=systemd:"))
-                .flatMap(line -> Stream.of(line.split("/")))
-                .filter(name -> name.endsWith(".service"))
-                .reduce((outer, inner) -> inner);
     }
 
     private static List<String> systemctl(String... arguments)

@@ -117,6 +117,9 @@ public interface NodeAccess {
     /** Registers what reads the cold-standby databases after a lost split. */
     void useForSplits(ColdData coldData);
 
+    /** Registers what compares the nodes' data at the end of a rehearsal. */
+    void useForRehearsals(StandbyComparison comparison);
+
     /** Returns the newest epoch of the instance that this node knows; 0: none. */
     long epoch(InstanceName instance);
 

@@ -28,6 +28,8 @@ import java.util.function.Supplier;
  * @param pairing two nodes that become a pair
  * @param splits the data that lost a split
  * @param publishing how clients in other subnets are directed to an instance
+ * @param upgrades rolling upgrades
+ * @param rehearsals failover rehearsals
  */
 public record Node(
         Status status,
@@ -48,7 +50,9 @@ public record Node(
         Hosts hosts,
         Pairing pairing,
         Splits splits,
-        Publishing publishing) {
+        Publishing publishing,
+        Upgrades upgrades,
+        Rehearsals rehearsals) {
 
     /** Returns what is measured of this node now. */
     public List<Sample> samples() {

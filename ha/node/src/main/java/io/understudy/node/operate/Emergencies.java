@@ -49,6 +49,7 @@ public record Emergencies(
                         peering.consoleAuthority().readmit().toCompletableFuture(),
                         peering.notices().readmit().toCompletableFuture(),
                         peering.services().readmit().toCompletableFuture(),
+                        peering.procedures().readmit().toCompletableFuture(),
                         happenings.readmit().toCompletableFuture());
         CompletionStage<Boolean> any =
                 CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))

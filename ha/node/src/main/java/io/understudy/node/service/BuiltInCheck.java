@@ -40,6 +40,16 @@ public final class BuiltInCheck {
         }
     }
 
+    /** Has this node's service send a request to an address. Returns whether it was answered. */
+    public static boolean answersAt(
+            Path data, InstanceName instance, String service, String address) {
+        try {
+            return new HealthClient(endpointFile(data, instance, service)).probe(address, TIMEOUT);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Returns where a service writes the port of its health endpoint. */
     static Path endpointFile(Path data, InstanceName instance, String service) {
         return data.toAbsolutePath()

@@ -41,20 +41,29 @@ record HealthClient(Path file) {
      * @throws IOException if it gives no valid response within {@code timeout}
      */
     Optional<Response> request(Duration timeout) throws IOException {
+        return get("/health", Response.class, timeout);
+    }
+
+    /** Returns whether the service's peer at an address answers it. */
+    boolean probe(String address, Duration timeout) throws IOException {
+        return get("/probe/" + address, Boolean.class, timeout).orElse(false);
+    }
+
+    private <T> Optional<T> get(String path, Class<T> type, Duration timeout) throws IOException {
         Properties endpoint = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {
             endpoint.load(reader);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
-        URI uri = URI.create("http://127.0.0.1:" + endpoint.getProperty("port") + "/health");
+        URI uri = URI.create("http://127.0.0.1:" + endpoint.getProperty("port") + path);
         HttpURLConnection connection =
                 (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         connection.setConnectTimeout((int) timeout.toMillis());
         connection.setReadTimeout((int) timeout.toMillis());
         connection.setRequestProperty("Authorization", "Bearer " + endpoint.getProperty("key"));
         // Jackson closes the stream, which keeps the connection for the next request.
-        return Optional.of(Json.LENIENT.readValue(connection.getInputStream(), Response.class));
+        return Optional.of(Json.LENIENT.readValue(connection.getInputStream(), type));
     }
 
     /** Removes the file of an earlier process, whose port may belong to another program by now. */

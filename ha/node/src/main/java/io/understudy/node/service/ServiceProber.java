@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Asks a service whether it works. Every question blocks, at most for its limit. */
-final class ServiceProber {
+public final class ServiceProber {
 
     private static final Pattern STATUS = Pattern.compile("HTTP/\\d(?:\\.\\d)? (\\d{3}).*");
     private static final int LONGEST_STATUS_LINE = 512;
@@ -46,6 +46,13 @@ final class ServiceProber {
             return command(command.command(), commands, limit);
         }
         return ProbeResult.GOOD;
+    }
+
+    /** Returns whether a TCP or HTTP probe succeeds. */
+    public static boolean answers(Probe probe, Duration limit) {
+        return probe instanceof Probe.Tcp tcp
+                ? tcp(tcp.host(), tcp.port(), limit).good()
+                : probe instanceof Probe.Http http && http(http.url(), limit).good();
     }
 
     private static ProbeResult tcp(String host, int port, Duration limit) {

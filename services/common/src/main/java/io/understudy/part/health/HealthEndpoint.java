@@ -1,5 +1,6 @@
 package io.understudy.part.health;
 
+import io.understudy.part.control.ControlRoutes;
 import io.understudy.part.control.ControlServer;
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,14 +25,20 @@ public final class HealthEndpoint implements Closeable {
 
     /** Starts to listen, and writes the port to {@code file}. */
     public HealthEndpoint(Path file) throws IOException {
-        server =
-                new ControlServer(
-                        file,
-                        "health",
-                        (method, path) ->
-                                method.equals("GET") && path.equals("health")
-                                        ? Optional.of(request -> respond())
-                                        : Optional.empty());
+        server = new ControlServer(file, "health", this::route);
+    }
+
+    private Optional<ControlRoutes.Route> route(String method, String path) {
+        return switch (method + " " + path) {
+            case "GET health" -> Optional.of(request -> respond());
+            case "GET probe" -> Optional.of(request -> probe(request.name()));
+            default -> Optional.empty();
+        };
+    }
+
+    private boolean probe(String address) {
+        return ProbeTargets.parse(List.of(address)).stream()
+                .anyMatch(target -> service.filter(one -> one.answersAt(target)).isPresent());
     }
 
     /** Reports on this service from now on. */

@@ -1,6 +1,7 @@
 package io.understudy.part.health;
 
 import java.io.Closeable;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,14 @@ public interface MonitoredService extends Closeable {
 
     /** Returns the {@link KeyFingerprint} of the key that both nodes must share, if it has one. */
     Optional<String> keyFingerprint();
+
+    /**
+     * Sends a client's request to this service on the host that has an address, and returns within
+     * a second whether it was answered. False if the service has no port for clients.
+     */
+    default boolean answersAt(InetAddress address) {
+        return false;
+    }
 
     /** Returns the work that is failing now. Does not block. */
     List<ServiceFault> faults();

@@ -3,6 +3,7 @@ package io.understudy.part.health;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,18 @@ public final class PortProbe {
             }
         }
         return Optional.empty();
+    }
+
+    /** Sends one request, and returns whether it was answered within half a second. */
+    public static boolean answers(InetAddress address, int port, Request request) {
+        return attempt(List.of(address), port, System.nanoTime(), request).isEmpty();
+    }
+
+    /** The request that only opens a TCP connection. */
+    public static void connect(InetSocketAddress target, Duration timeout) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.connect(target, (int) timeout.toMillis());
+        }
     }
 
     /** Returns the result for an address that {@link #findSilent} named. */

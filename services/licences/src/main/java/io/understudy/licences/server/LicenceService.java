@@ -18,6 +18,7 @@ import io.understudy.part.control.ControlServer;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
+import io.understudy.part.health.PortProbe;
 import io.understudy.part.health.ProbeTargets;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
@@ -53,6 +54,7 @@ public final class LicenceService implements MonitoredService {
     private static final Duration ADDRESSES = Duration.ofMillis(100);
 
     private final Deque<Closeable> open = new ArrayDeque<>();
+    private final int port;
     private Supplier<Health> health;
     private Supplier<Optional<ServiceFault>> databaseFault;
     private String keyFingerprint;
@@ -63,6 +65,7 @@ public final class LicenceService implements MonitoredService {
      * @throws IOException if the key or the port cannot be had
      */
     public LicenceService(LicenceSettings settings, Clock clock) throws IOException {
+        port = settings.port();
         try {
             start(settings, clock);
         } catch (IOException | RuntimeException e) {
@@ -170,6 +173,11 @@ public final class LicenceService implements MonitoredService {
     @Override
     public List<ServiceFault> faults() {
         return databaseFault.get().stream().toList();
+    }
+
+    @Override
+    public boolean answersAt(InetAddress address) {
+        return PortProbe.answers(address, port, PortProbe::connect);
     }
 
     @Override

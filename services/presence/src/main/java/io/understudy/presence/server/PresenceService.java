@@ -5,6 +5,7 @@ import io.understudy.part.control.ControlServer;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
+import io.understudy.part.health.PortProbe;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
 import io.understudy.part.told.ToldState;
@@ -12,6 +13,7 @@ import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.settings.PresenceSettings;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,6 +39,7 @@ public final class PresenceService implements MonitoredService {
     private static final Duration BOOK_EVERY = Duration.ofMillis(500);
 
     private final Deque<Closeable> open = new ArrayDeque<>();
+    private final int port;
     private final PresenceHealth health;
     private final ServerKeeper keeper;
     private final BookRounds rounds;
@@ -47,6 +50,7 @@ public final class PresenceService implements MonitoredService {
      * @throws IOException if it cannot tell its node where it is
      */
     public PresenceService(PresenceSettings settings, LongSupplier nanos) throws IOException {
+        port = settings.port();
         ToldState told = new ToldState(settings.stateFile());
         ServedHomes served = new ServedHomes(nanos);
         keeper = new ServerKeeper(settings, told, served, nanos);
@@ -102,6 +106,11 @@ public final class PresenceService implements MonitoredService {
     @Override
     public List<ServiceFault> faults() {
         return rounds.fault().or(keeper.standing()::fault).stream().toList();
+    }
+
+    @Override
+    public boolean answersAt(InetAddress address) {
+        return PortProbe.answers(address, port, PortProbe::connect);
     }
 
     @Override

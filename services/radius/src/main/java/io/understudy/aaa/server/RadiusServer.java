@@ -442,6 +442,7 @@ public final class RadiusServer implements MonitoredService {
                         (shared, users) -> policy = Optional.of(compiler.compile(shared, users)));
         open.push(follower::close);
         keyFingerprint = secrets.map(SealedSecrets::fingerprint);
+        secrets.ifPresent(key -> health.logins().sharePairSecret(key.derive("status probe")));
         String keyFile = settings.keyFile().map(Path::toString).orElse("radius.key-file");
         WritableCopy housekeeping = RadiusTables.writable(place);
         Retention retention =
@@ -649,6 +650,11 @@ public final class RadiusServer implements MonitoredService {
         databaseFault.get().ifPresent(faults::add);
         proxy.ifPresent(realms -> faults.addAll(realms.faults()));
         return faults;
+    }
+
+    @Override
+    public boolean answersAt(InetAddress address) {
+        return health.logins().answersAt(address);
     }
 
     @Override

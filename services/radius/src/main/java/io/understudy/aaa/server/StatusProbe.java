@@ -24,7 +24,8 @@ import java.util.function.Supplier;
 /**
  * Probes one of the server's own ports with Status-Server requests (RFC 5997). They use the sockets
  * and the thread that serve devices, with a secret that never leaves this process, so the probe
- * needs no entry in the device list and appears in no log.
+ * needs no entry in the device list and appears in no log. For a rehearsal, the two servers of a
+ * pair probe each other in the same way, with a secret from their shared key.
  */
 final class StatusProbe {
 
@@ -38,10 +39,13 @@ final class StatusProbe {
     private final byte[] secret = new byte[32];
     private final RadiusRequests requests;
     private final AtomicLong datagrams = new AtomicLong();
+    private final SecureRandom random;
     private volatile SocketAddress source;
+    private volatile byte[] pairSecret;
 
     StatusProbe(int port, int responseCode, SecureRandom random) {
         this.port = port;
+        this.random = random;
         this.responseCode = responseCode;
         random.nextBytes(secret);
         this.requests = new RadiusRequests(random, secret);
@@ -51,7 +55,9 @@ final class StatusProbe {
     Door.Visitor before(Door.Visitor devices) {
         return (datagram, from, back) -> {
             if (from.equals(source)) {
-                answer(datagram, from, back);
+                answer(datagram, from, back, secret);
+            } else if (isFromPair(datagram)) {
+                answer(datagram, from, back, pairSecret);
             } else {
                 devices.receive(datagram, from, back);
                 datagrams.incrementAndGet();
@@ -59,12 +65,41 @@ final class StatusProbe {
         };
     }
 
-    private void answer(ByteBuffer datagram, InetSocketAddress from, DatagramChannel back) {
+    void sharePairSecret(byte[] shared) {
+        pairSecret = shared.clone();
+    }
+
+    private boolean isFromPair(ByteBuffer datagram) {
+        try {
+            return datagram.hasRemaining()
+                    && datagram.get(datagram.position()) == Packet.STATUS_SERVER
+                    && pairSecret != null
+                    && Proof.hasMessageAuthenticator(Packet.read(datagram.duplicate()), pairSecret);
+        } catch (MalformedPacketException e) {
+            // The devices' receiver counts it.
+            return false;
+        }
+    }
+
+    /** Returns whether the server of this pair that has an address answers there. */
+    boolean answersAt(InetAddress address) {
+        return pairSecret != null
+                && PortProbe.answers(
+                        address,
+                        port,
+                        (target, timeout) -> {
+                            try (DatagramSocket socket = new DatagramSocket()) {
+                                socket.connect(target);
+                                exchange(socket, new RadiusRequests(random, pairSecret), timeout);
+                            }
+                        });
+    }
+
+    private void answer(
+            ByteBuffer datagram, InetSocketAddress from, DatagramChannel back, byte[] key) {
         try {
             RadiusCall.send(
-                    Proof.answer(Packet.read(datagram), responseCode, List.of(), secret),
-                    from,
-                    back);
+                    Proof.answer(Packet.read(datagram), responseCode, List.of(), key), from, back);
         } catch (MalformedPacketException e) {
             throw new IllegalStateException("the probe sent a malformed packet", e);
         }
@@ -88,19 +123,27 @@ final class StatusProbe {
     private void send(InetSocketAddress target, Duration timeout) throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, target.getAddress())) {
             socket.connect(target);
-            socket.setSoTimeout((int) timeout.toMillis());
             source = socket.getLocalSocketAddress();
-            byte[] request = requests.status();
-            socket.send(new DatagramPacket(request, request.length));
-            DatagramPacket response = new DatagramPacket(new byte[Packet.LONGEST], Packet.LONGEST);
-            socket.receive(response);
-            Packet packet =
-                    Packet.read(ByteBuffer.wrap(response.getData(), 0, response.getLength()));
-            if (!requests.isAnswered(request, packet)) {
-                throw new IOException("another program answers at " + target);
+            exchange(socket, requests, timeout);
+        }
+    }
+
+    private static void exchange(DatagramSocket socket, RadiusRequests sender, Duration timeout)
+            throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
+        byte[] request = sender.status();
+        socket.send(new DatagramPacket(request, request.length));
+        DatagramPacket response = new DatagramPacket(new byte[Packet.LONGEST], Packet.LONGEST);
+        socket.receive(response);
+        String stranger = "another program answers at " + socket.getRemoteSocketAddress();
+        try {
+            if (!sender.isAnswered(
+                    request,
+                    Packet.read(ByteBuffer.wrap(response.getData(), 0, response.getLength())))) {
+                throw new IOException(stranger);
             }
         } catch (MalformedPacketException e) {
-            throw new IOException("another program answers at " + target, e);
+            throw new IOException(stranger, e);
         }
     }
 }

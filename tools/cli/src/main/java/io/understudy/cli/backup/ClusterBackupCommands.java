@@ -11,6 +11,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.remote.NodeClient;
+import io.understudy.cli.remote.RestPath;
 import io.understudy.cli.show.Bytes;
 import io.understudy.cli.text.Columns;
 import io.understudy.cluster.document.SavedFile;
@@ -122,6 +123,23 @@ public final class ClusterBackupCommands {
             throws InterruptedException {
         JsonNode begun = any.waiting(START_LIMIT).post(PATH + path, body);
         return await(console, any.staying(), begun);
+    }
+
+    /**
+     * Has a node write an archive and read it back, and returns its name.
+     *
+     * @param passphraseFile empty for the passphrase of the schedule
+     */
+    public static String createAndVerify(
+            Console console, NodeClient client, Optional<Path> passphraseFile)
+            throws InterruptedException {
+        Map<String, String> body =
+                passphraseFile
+                        .map(file -> Map.of("passphrase", passphrase(console, file).reveal()))
+                        .orElse(Map.of());
+        String archive = run(console, client, "/archives", body).path("archive").asText();
+        run(console, client, "/archives/" + RestPath.encoded(archive) + "/verify", body);
+        return archive;
     }
 
     static void requireSameMajor(BackupManifest manifest) throws BackupException {

@@ -21,14 +21,18 @@ public final class CommandList {
                     new Section(
                             "monitoring",
                             "status alarms check explain events moves log audit ha-info server-info"),
-                    new Section("failover", "switchover failover failback recover hold release"),
+                    new Section(
+                            "failover",
+                            "switchover failover failback recover rehearse hold release"),
                     new Section("members", "node witness arbiter publish pair unpair readmit"),
                     new Section("data", "db files split backup restore preflight cluster-backup"),
                     new Section(
                             "services",
                             "services enable disable service aaa radius devices licences"
                                     + " presence users"),
-                    new Section("administration", "people notices certificates authority login"));
+                    new Section(
+                            "administration",
+                            "upgrade people notices certificates authority login"));
 
     /** A heading, and the names of its commands separated by blanks. */
     private record Section(String key, String commands) {}

@@ -21,6 +21,7 @@ import io.understudy.host.port.HostPorts;
 import io.understudy.host.port.PortGate;
 import io.understudy.host.systemd.OwnUnit;
 import io.understudy.host.systemd.ServiceManager;
+import io.understudy.os.files.ReleaseCache;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.postgresql.tools.HostPostgres;
@@ -212,7 +213,13 @@ final class Launcher {
             BooleanSupplier going,
             NodeSetup setup)
             throws IOException {
-        Supervisor supervisor = new Supervisor(role);
+        Supervisor supervisor =
+                new Supervisor(
+                        role,
+                        () ->
+                                ReleaseCache.ofThisProcess(console.environment())
+                                        .filter(ReleaseCache::isOnTrial)
+                                        .isPresent());
         ServiceManager manager = open.add(ServiceManager.of(console.environment()));
         manager.watch(ready, going, console.messages().text("node.ready", setup.node().name()));
         Thread hook = Threads.create("stop", () -> stop(supervisor, manager));

@@ -1,9 +1,11 @@
 package io.understudy.cli.node;
 
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps one process running until it is told to stop. The thread that calls {@link #run} waits for
@@ -12,12 +14,21 @@ import java.util.concurrent.TimeUnit;
 final class Supervisor {
 
     private final Role role;
+    private final BooleanSupplier onTrial;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private Process process;
 
     Supervisor(Role role) {
+        this(role, () -> false);
+    }
+
+    /**
+     * @param onTrial whether systemd must see a failed start, so that the previous build returns
+     */
+    Supervisor(Role role, BooleanSupplier onTrial) {
         this.role = role;
+        this.onTrial = onTrial;
     }
 
     /** What is particular about the process. */
@@ -68,6 +79,9 @@ final class Supervisor {
                 }
                 Duration wait = backoff.after(Duration.ofNanos(System.nanoTime() - began));
                 role.waiting(status, wait);
+                if (onTrial.getAsBoolean()) {
+                    throw new PhrasedIOException("upgrade.trial-ended", status);
+                }
                 stopping.await(wait.toMillis(), TimeUnit.MILLISECONDS);
                 began = System.nanoTime();
             }

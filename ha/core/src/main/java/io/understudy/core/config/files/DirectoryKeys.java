@@ -70,6 +70,7 @@ public final class DirectoryKeys {
                     "notices",
                     "people",
                     "presence",
+                    "procedures",
                     "radius",
                     "removals",
                     "run",

@@ -1,4 +1,4 @@
-package io.understudy.host.systemd;
+package io.understudy.os.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class OwnUnitTest {
+class SystemdUnitNameTest {
 
     @Test
     void theUnitIsFoundInBothVersionsOfControlGroups() {
         Optional<String> unit = Optional.of("understudy-node.service");
-        assertEquals(unit, OwnUnit.unitIn(List.of("0::/system.slice/understudy-node.service")));
+        assertEquals(unit, SystemdUnitName.in(List.of("0::/system.slice/understudy-node.service")));
         assertEquals(
                 unit,
-                OwnUnit.unitIn(
+                SystemdUnitName.in(
                         List.of(
                                 "4:memory:/other.service",
                                 "1:name=systemd:/system.slice/understudy-node.service")));
-        assertEquals(Optional.empty(), OwnUnit.unitIn(List.of("0::/user.slice/session-3.scope")));
+        assertEquals(
+                Optional.empty(), SystemdUnitName.in(List.of("0::/user.slice/session-3.scope")));
     }
 }

@@ -1,0 +1,2 @@
+/** The commands {@code upgrade} and {@code rehearse}. */
+package io.understudy.cli.procedure;

@@ -1,0 +1,2 @@
+/** The routes of rolling upgrades and failover rehearsals. */
+package io.understudy.web.procedure;
