@@ -42,13 +42,13 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- The tags full, slow, servers and simulator: see docs/testing.md. -->
+    <!-- The tags full, slow, servers and simulator: see docs/internals/testing.md. -->
     <groups/>
     <excludedGroups>slow</excludedGroups>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The platform, changed together (docs/decisions): the code is compiled against the app
+    <!-- The platform, changed together (docs/internals/decisions): the code is compiled against the app
          server for Java 17 and what it carries, and runs on that for Java 21 and later too. -->
     <payara.version>6.2025.10</payara.version>
     <hazelcast.version>5.3.8</hazelcast.version>

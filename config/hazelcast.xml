@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  The data grid of the nodes' app servers (docs/decisions/0044-data-grid.md). No lease, no row and no
+  The data grid of the nodes' app servers (docs/internals/decisions/0044-data-grid.md). No lease, no row and no
   session depends on it. DataGrid fills in the placeholders. Hazelcast listens on a loopback address
   only, and reaches the other nodes through their mutual TLS.
 -->

@@ -1,5 +1,5 @@
 ---
-# See docs/install.md.
+# See docs/install/packages.md.
 - name: Install Understudy
   hosts: understudy_nodes:understudy_witness
   any_errors_fatal: true

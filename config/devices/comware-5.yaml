@@ -1,4 +1,4 @@
-# Switches and routers with Comware 5 (H3C, HP, 3Com). docs/reference/devices.md explains the keys.
+# Switches and routers with Comware 5 (H3C, HP, 3Com). docs/reference/device-templates.md explains the keys.
 # It has no rollback timer and no test login, and removes a secondary server by its address alone.
 title: Comware 5
 ask: display version

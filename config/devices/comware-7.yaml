@@ -1,4 +1,4 @@
-# Switches and routers with Comware 7 (H3C, HPE). docs/reference/devices.md explains the keys.
+# Switches and routers with Comware 7 (H3C, HPE). docs/reference/device-templates.md explains the keys.
 title: Comware 7
 ask: display version
 knows: 'Comware Software, Version (?<version>7\.[^\s,]+(?:, [^\r\n]+)?)'

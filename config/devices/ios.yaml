@@ -1,4 +1,4 @@
-# Switches and routers with Cisco IOS. docs/reference/devices.md explains the keys.
+# Switches and routers with Cisco IOS. docs/reference/device-templates.md explains the keys.
 title: Cisco IOS
 ask: show version
 knows: '\A(?!.*IOS[ -]XE).*Cisco (?:IOS|Internetwork Operating System) Software.*?Version (?<version>[^\s,]+)'

@@ -1,5 +1,5 @@
 // A chat client for Node.js 20 or later that stays online through failovers, on @xmpp/client 0.14.
-// The application passes that library in. See docs/presence.md.
+// The application passes that library in. See docs/services/chat.md.
 
 import { Failover, NAMESPACE } from "./failover.mjs";
 

@@ -1,6 +1,6 @@
 // Keeps a user online with the extension urn:understudy:presence:0: follows redirects, waits within
 // the server's re-login limits, and holds a second, inactive session on the backup node. It does no
-// input or output itself; client.mjs connects it to @xmpp/client. See docs/presence.md.
+// input or output itself; client.mjs connects it to @xmpp/client. See docs/services/chat.md.
 
 export const NAMESPACE = "urn:understudy:presence:0";
 

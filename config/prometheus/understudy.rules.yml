@@ -1,4 +1,4 @@
-# Alerting rules for Understudy; see docs/monitoring-systems.md.
+# Alerting rules for Understudy; see docs/operate/monitoring-systems.md.
 # The nodes decide what is wrong, so there are no thresholds here. The scrape job's name must
 # start with "understudy". Clusters that share a job need the target label "cluster".
 groups:

@@ -1,4 +1,4 @@
-# nginx with its configuration and its web root; see docs/files.md.
+# nginx with its configuration and its web root; see docs/operate/file-replication.md.
 # Change the names and the address, then: understudy apply -f nginx.yaml
 group: campus
 nodes: [alpha, beta]

@@ -1,4 +1,4 @@
-# The Zabbix server with the host's MariaDB; see docs/own-databases.md.
+# The Zabbix server with the host's MariaDB; see docs/operate/adopt-database.md.
 # Change the names and the address, then: understudy apply -f zabbix.yaml
 group: campus
 nodes: [alpha, beta]

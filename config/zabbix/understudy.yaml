@@ -1,4 +1,4 @@
-# A template for Zabbix 6.0 and later; see docs/monitoring-systems.md.
+# A template for Zabbix 6.0 and later; see docs/operate/monitoring-systems.md.
 zabbix_export:
   version: '6.0'
   groups:

@@ -1,5 +1,5 @@
 ---
-# docs/install.md describes these. understudy_package has no default.
+# docs/install/packages.md describes these. understudy_package has no default.
 understudy_name: "{{ inventory_hostname_short }}"
 understudy_address: "{{ ansible_facts.default_ipv4.address }}"
 understudy_cluster: campus

@@ -23,7 +23,7 @@ const model = { view: null, silent: null, problem: null };
 
 /** @param {Alarm} alarm */
 function helpLink({ code }) {
-  const section = code === code.toUpperCase() ? "alarms.html#codes" : "runbook.html#situations";
+  const section = code === code.toUpperCase() ? "operate/alarms.html#codes" : "operate/troubleshooting.html#situations";
   return h("a", { href: `manual/${section}` }, t("alarms.help", { code }));
 }
 

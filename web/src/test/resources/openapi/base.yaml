@@ -81,10 +81,10 @@ components:
         group: { description: "A group file; its keys are in docs/reference/group-file.md" }
     NoticesView:
       properties:
-        settings: { description: "The alert settings; their keys are in docs/notices.md" }
+        settings: { description: "The alert settings; their keys are in docs/operate/alerts.md" }
     Phrase:
       properties:
         values: { description: "The arguments of the message: each a text, or a Phrase" }
     Wanted:
       properties:
-        settings: { description: "The alert settings; their keys are in docs/notices.md" }
+        settings: { description: "The alert settings; their keys are in docs/operate/alerts.md" }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/monitoring-systems.md and its files, checked by promtool and a Nagios plugin library. */
+/** docs/operate/monitoring-systems.md and its files, checked by promtool and a Nagios plugin library. */
 @Tag("full")
 class MonitoringSystemsTest {
 
@@ -75,7 +75,7 @@ class MonitoringSystemsTest {
 
     @Test
     void documentedConfigurationLoadsTheRules() throws IOException {
-        String page = Files.readString(Path.of("../docs/monitoring-systems.md"));
+        String page = Files.readString(Path.of("../docs/operate/monitoring-systems.md"));
         String yaml = page.split("```yaml\n", 2)[1].split("```", 2)[0];
         Files.copy(RULES, directory.resolve(RULES.getFileName()));
         assertContains(run(PROMTOOL, "check", "config", write(yaml)), "1 rule files found");

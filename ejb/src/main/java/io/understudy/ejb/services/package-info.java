@@ -1,2 +1,2 @@
-/** Enables, disables and configures the built-in services; see docs/services.md. */
+/** Enables, disables and configures the built-in services; see docs/services/README.md. */
 package io.understudy.ejb.services;

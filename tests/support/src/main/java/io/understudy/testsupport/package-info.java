@@ -1,2 +1,2 @@
-/** Support for the tests of all modules; see docs/testing.md. */
+/** Support for the tests of all modules; see docs/internals/testing.md. */
 package io.understudy.testsupport;

@@ -125,7 +125,7 @@ class TestSelectionTest {
 
     @Test
     void theManualListsEachClassThatCiLeavesOutOrAlwaysRuns() throws IOException {
-        String manual = Files.readString(ROOT.resolve("docs/testing.md"));
+        String manual = Files.readString(ROOT.resolve("docs/internals/testing.md"));
         for (String tag : List.of("campaign", "safety")) {
             assertEquals(
                     List.of(),
@@ -133,7 +133,7 @@ class TestSelectionTest {
                             source ->
                                     source.tags().contains(tag)
                                             && !manual.contains("`" + source.simpleName() + "`")),
-                    "docs/testing.md must list the classes with the tag " + tag);
+                    "docs/internals/testing.md must list the classes with the tag " + tag);
         }
     }
 

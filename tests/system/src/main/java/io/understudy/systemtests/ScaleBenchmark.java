@@ -15,7 +15,7 @@ import java.util.Map;
 /**
  * What many instances on one pair cost: processor time and memory of nodes that have nothing to do,
  * and how long it takes until all are served again after the active node was killed. Prints the
- * figures of docs/benchmarks.md.
+ * figures of docs/reference/benchmarks.md.
  */
 public final class ScaleBenchmark {
 

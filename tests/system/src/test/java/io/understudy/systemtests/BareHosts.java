@@ -220,12 +220,19 @@ final class BareHosts implements AutoCloseable {
 
     /** Returns the guide. */
     String guide() throws IOException {
-        return page("set-up.md");
+        return page("install/cluster.md");
     }
 
     /** Returns a page of the manual. */
     String page(String name) throws IOException {
-        return Files.readString(checkout.resolve("docs").resolve(name));
+        return page(checkout, name);
+    }
+
+    /** Returns a page of the manual in any release's checkout. Before 1.0 it had no folders. */
+    static String page(Path checkout, String name) throws IOException {
+        Path docs = checkout.resolve("docs");
+        String former = name.equals("install/cluster.md") ? "set-up.md" : "install.md";
+        return Files.readString(docs.resolve(Files.isDirectory(docs.resolve("install")) ? name : former));
     }
 
     /** Returns a section of a page, from its heading to the next one of that level. */
@@ -236,7 +243,7 @@ final class BareHosts implements AutoCloseable {
     /** Returns a section of the manual in any release's checkout. */
     static String section(Path checkout, String page, String heading) throws IOException {
         return Pattern.compile("(?s)\n## " + Pattern.quote(heading) + "\n.*?(?=\n## |\\z)")
-                .matcher(Files.readString(checkout.resolve("docs").resolve(page)))
+                .matcher(page(checkout, page))
                 .results()
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no section " + heading))

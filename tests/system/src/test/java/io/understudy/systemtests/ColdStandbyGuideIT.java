@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/cold-standby.md, typed word for word, with Debian's PostgreSQL. */
+/** docs/operate/cold-standby.md, typed word for word, with Debian's PostgreSQL. */
 @Tag("system")
 @Tag("slow")
 // First: the other pages leave a replicated database on port 5432.
@@ -35,7 +35,7 @@ class ColdStandbyGuideIT {
             hosts.type(node, FRESH_POSTGRESQL + CONTROL + "start");
         }
         pair.follow(
-                "cold-standby.md",
+                "operate/cold-standby.md",
                 "Set up",
                 (host, lines) -> {
                     if (lines.contains("understudy backup run ")) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** docs/containers.md on two servers with the real engines, and then its checks and its lease. */
+/** docs/operate/containers.md on two servers with the real engines, and then its checks and its lease. */
 @Tag("system")
 @Tag("slow")
 @Order(16)
@@ -108,13 +108,13 @@ class ContainersGuideIT {
                     }
                     hosts.type(host, lines.replace("podman", engines.engine()));
                 };
-        pair.follow("containers.md", "Example: a web site", typist);
+        pair.follow("operate/containers.md", "Example: a web site", typist);
         assertEquals("Hello", hosts.type(CLIENT, get));
         assertContains(
                 "stopped in order", hosts.type(BETA, "understudy log site web --node alpha"));
         assertEquals("", engines.run(ALPHA, "ps --quiet"));
 
-        pair.follow("containers.md", "Update the image", typist);
+        pair.follow("operate/containers.md", "Update the image", typist);
         pair.awaitOutput(ALPHA, "understudy log site web", "version 2 on beta");
         pair.awaitOutput(BETA, "understudy status --services", "CPU [0-9.]+ %, memory [0-9.]+ .iB");
         pair.awaitOutput(ALPHA, "understudy audit --json", "Pulled the image of web of site");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/devices.md, typed word for word, with Net-SNMP's agent as the device. */
+/** docs/services/devices.md, typed word for word, with Net-SNMP's agent as the device. */
 @Tag("system")
 @Tag("slow")
 @Order(201)
@@ -33,7 +33,7 @@ class DevicesGuideIT {
     @Test
     void aNewDeviceSendsItsTrapsToBothNodes(GuidePair pair) throws Exception {
         BareHosts hosts = pair.hosts();
-        pair.follow("devices.md", "Set up");
+        pair.follow("services/devices.md", "Set up");
         hosts.type(BareHosts.CLIENT, AGENT);
         String address = hosts.type(BareHosts.CLIENT, "hostname -I").split("\\s")[0];
 

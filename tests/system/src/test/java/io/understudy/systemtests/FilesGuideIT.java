@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/files.md and its recipe, with Debian's nginx. */
+/** docs/operate/file-replication.md and its recipe, with Debian's nginx. */
 @Tag("system")
 @Tag("slow")
 @Order(280)
@@ -39,7 +39,7 @@ class FilesGuideIT {
             hosts.restoreUnit(node, "nginx.service");
         }
         pair.follow(
-                "files.md",
+                "operate/file-replication.md",
                 "Example: nginx",
                 (host, lines) -> {
                     if (lines.contains("files sync")) {

@@ -39,7 +39,7 @@ final class GuidePair implements AutoCloseable {
     static GuidePair install(BareHosts hosts, Path checkout) throws IOException {
         GuidePair pair = new GuidePair(hosts);
         try {
-            String guide = Files.readString(checkout.resolve("docs/set-up.md"));
+            String guide = BareHosts.page(checkout, "install/cluster.md");
             BareHosts.follow(
                     guide.substring(0, guide.indexOf("**5. ")),
                     (host, lines) ->

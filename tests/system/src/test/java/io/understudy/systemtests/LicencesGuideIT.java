@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/licences.md, typed word for word. */
+/** docs/services/licence-server.md, typed word for word. */
 @Tag("system")
 @Tag("slow")
 @Order(202)
@@ -20,7 +20,7 @@ class LicencesGuideIT {
     @Test
     void aProductRegistersAndReportsAcrossASwitchover(GuidePair pair) throws Exception {
         BareHosts hosts = pair.hosts();
-        pair.follow("licences.md", "Set up");
+        pair.follow("services/licence-server.md", "Set up");
 
         String account =
                 pair.request(Layout.ALPHA, "POST", "licences/accounts", "{\"name\": \"campus\"}")
@@ -37,10 +37,10 @@ class LicencesGuideIT {
                 BareHosts.CLIENT,
                 "echo '%s' > token.txt; echo '%s' > authority.pem"
                         .formatted(token.get("token").asText(), authority));
-        pair.follow("licences.md", "From an account to a registered product");
+        pair.follow("services/licence-server.md", "From an account to a registered product");
         assertEquals(List.of("4"), reportedUse(pair));
 
-        pair.follow("licences.md", "Authorisation codes");
+        pair.follow("services/licence-server.md", "Authorisation codes");
 
         pair.switchOver(
                 pair.request(Layout.ALPHA, "GET", "services/licences", "")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/own-databases.md and its recipe, with Debian's PostgreSQL, MariaDB and Zabbix. */
+/** docs/operate/adopt-database.md and its recipe, with Debian's PostgreSQL, MariaDB and Zabbix. */
 @Tag("system")
 @Tag("slow")
 @Order(270)
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(GuidePairExtension.class)
 class OwnDatabasesGuideIT {
 
-    private static final String PAGE = "own-databases.md";
+    private static final String PAGE = "operate/adopt-database.md";
 
     /** As the package's README.Debian describes it, and an item that accepts values. */
     private static final String ZABBIX =

@@ -132,8 +132,7 @@ class PackageUpgradeIT {
     private void upgradeByTheManual(List<Path> packages) throws IOException {
         Layout.MEMBERS.forEach(host -> hosts.download(host, packages));
         pair.follow(
-                "day-by-day.md",
-                "Upgrade",
+                "install/upgrade.md", "Upgrade by hand",
                 (host, lines) -> {
                     if (lines.startsWith("apt ")) {
                         installWithoutRestart(host, lines);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Order(19)
 class PointInTimeIT extends AdoptedPair {
-    private static final String PAGE = "point-in-time-recovery.md";
+    private static final String PAGE = "operate/point-in-time-recovery.md";
     private static final String EXAMPLE_TIME = "2027-01-05T09:41:00+08:00";
 
     private static final String GROUP =
@@ -139,7 +139,7 @@ class PointInTimeIT extends AdoptedPair {
 
     private void installSqlite() throws IOException {
         String script =
-                hosts.section("other-engines.md", "SQLite")
+                hosts.section("operate/other-databases.md", "SQLite")
                         .split("```sh\n", 2)[1]
                         .split("```", 2)[0];
         for (String node : Layout.NODES) {

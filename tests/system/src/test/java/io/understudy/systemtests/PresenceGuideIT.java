@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/presence.md, typed word for word, with Smack as the client. */
+/** docs/services/chat.md, typed word for word, with Smack as the client. */
 @Tag("system")
 @Tag("slow")
 @Order(203)
@@ -41,7 +41,7 @@ class PresenceGuideIT {
                         "understudy enable presence --address 10.77.0.101/24 --yes",
                         "presence.domain is missing");
         pair.follow(
-                "presence.md",
+                "services/chat.md",
                 "Set up",
                 (host, lines) ->
                         hosts.type(host, lines.contains("users add ") ? password + lines : lines));

@@ -9,7 +9,7 @@ import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A RADIUS pair that the quick start of docs/install.md has made of two booted hosts. */
+/** A RADIUS pair that the quick start of docs/install/packages.md has made of two booted hosts. */
 final class QuickStart {
 
     private static final String DATABASE =
@@ -35,7 +35,7 @@ final class QuickStart {
         QuickStart start = new QuickStart(hosts);
         Layout.NODES.forEach(node -> hosts.download(node, packages));
         BareHosts.follow(
-                BareHosts.section(checkout, "install.md", "Quick start"),
+                BareHosts.section(checkout, "install/packages.md", "Quick start"),
                 (host, lines) -> lines.lines().forEach(line -> start.type(host, line)));
         assertTrue(
                 start.typed.stream().anyMatch(line -> line.startsWith("radtest ")),

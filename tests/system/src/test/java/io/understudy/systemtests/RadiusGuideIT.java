@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/radius.md, typed word for word, with radtest and eapol_test as clients. */
+/** docs/services/radius/README.md, typed word for word, with radtest and eapol_test as clients. */
 @Tag("system")
 @Tag("slow")
 @Order(200)
@@ -51,7 +51,7 @@ class RadiusGuideIT {
         refusals.expect(ENABLE, "UDP port 1813 is in use on beta (process python3");
         hosts.type(Layout.BETA, "systemctl stop occupant");
 
-        pair.follow("radius.md", "Set up");
+        pair.follow("services/radius/README.md", "Set up");
         String again = hosts.type(Layout.BETA, ENABLE + " --json");
         assertTrue(again.contains("\"changed\" : false"), again);
 
@@ -61,7 +61,7 @@ class RadiusGuideIT {
         for (String node : Layout.NODES) {
             hosts.restoreUnit(node, "freeradius.service");
         }
-        pair.follow("radius.md", "PEAP, TTLS and TLS");
+        pair.follow("services/radius/README.md", "PEAP, TTLS and TLS");
         String authority = hosts.type(Layout.ALPHA, "cat radius-ca.pem");
         hosts.type(BareHosts.CLIENT, "echo '%s' > radius-ca.pem".formatted(authority));
         pair.awaitOutput(BareHosts.CLIENT, PEAP, "^SUCCESS$");

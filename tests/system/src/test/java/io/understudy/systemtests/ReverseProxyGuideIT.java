@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows docs/reverse-proxy.md with Debian's nginx and HAProxy. */
+/** Follows docs/install/reverse-proxy.md with Debian's nginx and HAProxy. */
 @Tag("system")
 @Tag("slow")
 @Order(290)
 @ExtendWith(GuidePairExtension.class)
 class ReverseProxyGuideIT {
 
-    private static final String PAGE = "reverse-proxy.md";
+    private static final String PAGE = "install/reverse-proxy.md";
     private static final String PROXY = BareHosts.CLIENT;
 
     /** The witness's host is the user's computer. */

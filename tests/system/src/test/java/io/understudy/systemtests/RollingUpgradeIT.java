@@ -47,8 +47,7 @@ class RollingUpgradeIT {
 
                 site.pair()
                         .follow(
-                                "day-by-day.md",
-                                "Upgrade",
+                                "install/upgrade.md", "Upgrade by hand",
                                 (host, lines) -> {
                                     if (Layout.NODES.contains(host)) {
                                         site.awaitRedundancy();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The way by properties file in docs/services.md, typed word for word. It replaces the group. */
+/** The way by properties file in docs/services/README.md, typed word for word. It replaces the group. */
 @Tag("system")
 @Tag("slow")
 @Order(204)
@@ -26,7 +26,7 @@ class ServicesGuideIT {
         BareHosts hosts = pair.hosts();
         AtomicReference<String> authority = new AtomicReference<>();
         pair.follow(
-                "services.md",
+                "services/README.md",
                 "With a properties file",
                 (host, lines) -> {
                     hosts.type(host, lines);

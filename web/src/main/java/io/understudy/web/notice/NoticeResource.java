@@ -53,7 +53,7 @@ public class NoticeResource {
     /**
      * The settings that are to be in force.
      *
-     * @param settings all of them, by the keys of docs/notices.md
+     * @param settings all of them, by the keys of docs/operate/alerts.md
      */
     public record Wanted(Map<String, Object> settings) {}
 

@@ -13183,7 +13183,7 @@ components:
           - "object"
           - "null"
           additionalProperties: {}
-          description: "The alert settings; their keys are in docs/notices.md"
+          description: "The alert settings; their keys are in docs/operate/alerts.md"
         teller:
           type:
           - "string"
@@ -16274,7 +16274,7 @@ components:
           - "object"
           - "null"
           additionalProperties: {}
-          description: "The alert settings; their keys are in docs/notices.md"
+          description: "The alert settings; their keys are in docs/operate/alerts.md"
     WantedName:
       type: "object"
       properties:

@@ -23,7 +23,7 @@ class SignpostsTest {
     private static final List<String> KEYS = List.of("cluster.voters", "cluster.port");
 
     @ParameterizedTest
-    @ValueSource(strings = {"architecture.md", "ways.md"})
+    @ValueSource(strings = {"internals/architecture.md", "internals/code-walkthroughs.md"})
     void eachPlaceThatAPageNamesIsThere(String page) throws IOException {
         List<String> named =
                 PLACE.matcher(Files.readString(Path.of("..", "docs", page)))

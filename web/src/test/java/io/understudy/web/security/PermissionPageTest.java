@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** docs/people.md says what the table says. */
+/** docs/operate/accounts.md says what the table says. */
 class PermissionPageTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "people.md");
+    private static final Path PAGE = Path.of("..", "docs", "operate/accounts.md");
 
     @Test
     void thePageListsEveryPermission() throws IOException {

@@ -138,12 +138,12 @@ class AlertSettingsFileTest {
     }
 
     /**
-     * The tables of docs/notices.md are those by which settings are read. To write them anew: run
+     * The tables of docs/operate/alerts.md are those by which settings are read. To write them anew: run
      * this test with {@code -Dunderstudy.rewrite=true}.
      */
     @Test
     void thePageListsEveryKeyAsItIsRead() throws IOException {
-        Path file = Path.of("../..", "docs", "notices.md");
+        Path file = Path.of("../..", "docs", "operate/alerts.md");
         String begin = "<!-- computed: keys -->\n";
         StringBuilder tables = new StringBuilder();
         Map<String, List<Row>> sections = new LinkedHashMap<>();

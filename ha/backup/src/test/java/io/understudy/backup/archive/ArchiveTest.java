@@ -83,7 +83,7 @@ class ArchiveTest {
     }
 
     /**
-     * Follows docs/cluster-backup.md with the JDK and zstd alone, so the format cannot drift from
+     * Follows docs/operate/cluster-backup.md with the JDK and zstd alone, so the format cannot drift from
      * it.
      */
     @Test

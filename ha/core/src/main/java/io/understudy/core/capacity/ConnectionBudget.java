@@ -1,6 +1,6 @@
 package io.understudy.core.capacity;
 
-/** How the connections of a PostgreSQL server are shared; see docs/monitoring.md. */
+/** How the connections of a PostgreSQL server are shared; see docs/operate/monitoring.md. */
 public final class ConnectionBudget {
 
     /** For the daemon and the console's pool of one built-in service, on both nodes together. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The situations of an instance: one table, of which the first row that holds counts. The text of
- * each row is {@code what.NAME}; docs/runbook.md has what to do at length.
+ * each row is {@code what.NAME}; docs/operate/troubleshooting.md has what to do at length.
  */
 public final class Headlines {
 

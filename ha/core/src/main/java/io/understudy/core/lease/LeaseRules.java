@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * The rules on which leases by votes rest, one method each, so that each can be broken on purpose:
- * tests must then find two holders, or nobody. docs/decisions/0042 names them.
+ * tests must then find two holders, or nobody. docs/internals/decisions/0042 names them.
  */
 class LeaseRules {
 

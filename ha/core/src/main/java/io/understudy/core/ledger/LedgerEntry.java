@@ -91,7 +91,7 @@ public record LedgerEntry(
     /**
      * Returns whether {@code node} may serve by this entry without an operator's word: with data
      * who holds everything acknowledged; without any, everybody but where another node alone is on
-     * record (docs/decisions/0024).
+     * record (docs/internals/decisions/0024).
      *
      * @param data whether the instance has a database
      */

@@ -85,7 +85,7 @@ public enum Metric {
     LAST_MOVE_PHASE(
             "understudy_instance_last_move_phase_seconds",
             "seconds",
-            "what one part of it took (moves.md); the parts add up to the whole; absent where it"
+            "what one part of it took (failover-phases.md); the parts add up to the whole; absent where it"
                     + " does not apply",
             "instance",
             "phase"),

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * Freezes a healthy instance whose lease has run out, and resumes or kills it later
- * (docs/decisions/0053). It resumes only in the tenure that directly follows its own.
+ * (docs/internals/decisions/0053). It resumes only in the tenure that directly follows its own.
  */
 final class Freezing {
 

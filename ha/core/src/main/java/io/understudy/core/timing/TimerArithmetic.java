@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The arithmetic between timers: which values together make a group that neither fails over for
- * nothing nor serves twice. docs/timing.md gives the reason for each bound.
+ * nothing nor serves twice. docs/reference/timers.md gives the reason for each bound.
  */
 public final class TimerArithmetic {
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Every interval and limit that decides how fast and how calmly a group reacts. docs/timing.md
+ * Every interval and limit that decides how fast and how calmly a group reacts. docs/reference/timers.md
  * derives the defaults and the outage that follows from them.
  *
  * @param heartbeatInterval how often each member sends a heartbeat
@@ -92,7 +92,7 @@ public record Timers(
                     Duration.ofSeconds(1));
 
     /**
-     * The defaults of the reference systems under our names: calm, slow. docs/timing.md says which
+     * The defaults of the reference systems under our names: calm, slow. docs/reference/timers.md says which
      * of their parameters became which timer. The members' heartbeat, which all groups share, stays
      * as it is.
      */

@@ -41,7 +41,7 @@ class AlarmCodesTest {
 
     @Test
     void manualListsEveryCode() throws IOException {
-        String page = Files.readString(Path.of("../../docs/alarms.md"));
+        String page = Files.readString(Path.of("../../docs/operate/alarms.md"));
         assertEquals(CODES, matches("`([A-Z_]+)`", page.substring(page.indexOf("## Codes"))));
     }
 }

@@ -30,7 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Each situation of docs/runbook.md, made by the core: what, since when, why, what next. */
+/** Each situation of docs/operate/troubleshooting.md, made by the core: what, since when, why, what next. */
 class SituationsTest {
 
     private static final Path RULES =
@@ -560,7 +560,7 @@ class SituationsTest {
     @Test
     void every_row_and_rule_has_its_texts_and_the_runbook_has_every_row() throws IOException {
         Messages english = Messages.in(Locale.ENGLISH);
-        String runbook = Files.readString(Path.of("../..", "docs", "runbook.md"));
+        String runbook = Files.readString(Path.of("../..", "docs", "operate/troubleshooting.md"));
         for (HeadlineRow row : Headlines.rows()) {
             assertTrue(english.has("what." + row.situation()), row::situation);
             assertTrue(runbook.contains("`" + row.situation() + "`"), row::situation);

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * The table of docs/reference/moves.md is that of the code. To write it anew: {@code mvn -pl
+ * The table of docs/reference/failover-phases.md is that of the code. To write it anew: {@code mvn -pl
  * ha/core test -Dtest=MovesPageTest -DargLine=-Dunderstudy.rewrite=true}.
  */
 class MovesPageTest {
 
-    private static final Path PAGE = Path.of("../..", "docs", "reference", "moves.md");
+    private static final Path PAGE = Path.of("../..", "docs", "reference", "failover-phases.md");
     private static final String BEGIN = "<!-- computed: phases -->\n";
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class TransitionTableTest {
 
-    private static final Path PAGE = Path.of("../../docs/reference/transitions.md");
+    private static final Path PAGE = Path.of("../../docs/internals/state-machine.md");
 
     static Stream<Arguments> pairs() {
         return Stream.of(Phase.values())

@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables of docs/timing.md are what the code computes. To write them anew: {@code mvn -pl
+ * The tables of docs/reference/timers.md are what the code computes. To write them anew: {@code mvn -pl
  * ha/core test -Dtest=TimingPageTest -DargLine=-Dunderstudy.rewrite=true}.
  */
 class TimingPageTest {
 
-    private static final Path PAGE = Path.of("../..", "docs", "timing.md");
+    private static final Path PAGE = Path.of("../..", "docs", "reference/timers.md");
 
     @Test
     void showsWhatTheCodeComputes() throws IOException {
@@ -35,7 +35,7 @@ class TimingPageTest {
         if (Boolean.getBoolean("understudy.rewrite")) {
             Files.writeString(PAGE, expected);
         } else {
-            assertEquals(expected, page, "docs/timing.md is stale: see this test's comment");
+            assertEquals(expected, page, "docs/reference/timers.md is stale: see this test's comment");
         }
     }
 

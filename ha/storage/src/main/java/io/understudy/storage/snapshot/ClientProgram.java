@@ -31,7 +31,7 @@ public final class ClientProgram implements AutoCloseable {
 
     /**
      * Programs of the C library write to a pipe, and read from it, 4 KiB at a time. With so much at
-     * once pg_dump and pg_restore take half of the processor time (docs/benchmarks.md).
+     * once pg_dump and pg_restore take half of the processor time (docs/reference/benchmarks.md).
      */
     private static final String AT_ONCE = "262144";
 

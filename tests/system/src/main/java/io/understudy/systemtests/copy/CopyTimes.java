@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a {@link ColdCopyBenchmark} has measured, as a table of docs/benchmarks.md. */
+/** What a {@link ColdCopyBenchmark} has measured, as a table of docs/reference/benchmarks.md. */
 final class CopyTimes {
 
     private final Map<Key, List<Time>> all = new LinkedHashMap<>();

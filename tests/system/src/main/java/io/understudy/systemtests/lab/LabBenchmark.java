@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Strikes a lab again and again and prints what a client at the address and a writer through it
- * saw, as the table of docs/benchmarks.md.
+ * saw, as the table of docs/reference/benchmarks.md.
  */
 public final class LabBenchmark {
 

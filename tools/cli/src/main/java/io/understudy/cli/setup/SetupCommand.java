@@ -270,7 +270,7 @@ public final class SetupCommand implements Callable<Integer> {
                 instances:
                   - name: %1$s
                     addresses: ["%4$s"]
-                    services: []                 # what is reached there: docs/groups.md
+                    services: []                 # what is reached there: docs/operate/groups.md
                 """
                         .formatted(
                                 answers.get("cluster"),

@@ -2,7 +2,7 @@ package io.understudy.core.config.group;
 
 /**
  * What the active node does with an instance's addresses, databases and services when it loses the
- * quorum (docs/decisions/0024).
+ * quorum (docs/internals/decisions/0024).
  */
 public enum QuorumLoss {
     /** It stops when its lease runs out. */

@@ -28,7 +28,7 @@ final class AdoptionKeys {
                 keys.optional(ADOPT, PATH, of(one -> Optional.of(one.directory())))
                         .describe(
                                 "-",
-                                "the data directory of [your own server](../own-databases.md)");
+                                "the data directory of [your own server](../operate/adopt-database.md)");
         Optional<String> configFile =
                 keys.optional("config-file", PATH, of(Adoption::configFile))
                         .describe("the distribution's", "with `adopt`: its configuration file");

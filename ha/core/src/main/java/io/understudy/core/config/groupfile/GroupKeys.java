@@ -55,7 +55,7 @@ final class GroupKeys {
                 keys.or("timers", TimersKeys.kind(full), Timers.FAST, g -> g.timers())
                         .describe(
                                 "fast",
-                                "failure detection and recovery times: [timing](../timing.md)");
+                                "failure detection and recovery times: [timing](timers.md)");
         ValueType<List<InstanceConfiguration>> instances =
                 new InstanceKeys(nodes, assignment, timers, context, full).kind();
         return new GroupConfiguration(
@@ -69,7 +69,7 @@ final class GroupKeys {
                 keys.or("fallback", MODE, Mode.MANUAL, g -> g.fallback())
                         .describe("whether instances fail back to their home node automatically"),
                 keys.rare("on-quorum-loss", QUORUM_LOSS, QuorumLoss.STOP, g -> g.onQuorumLoss())
-                        .describe("what the active node does [without quorum](../day-by-day.md)"),
+                        .describe("what the active node does [without quorum](../operate/routine-tasks.md)"),
                 keys.or("instances", instances, List.of(), g -> g.instances())
                         .describe("-", "the units of failover"));
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** The keys of an instance, and the rules for the instances of a group. */
 final class InstanceKeys {
 
-    /** A pair's report to its peers has a bound; see the figures in docs/benchmarks.md. */
+    /** A pair's report to its peers has a bound; see the figures in docs/reference/benchmarks.md. */
     private static final int MOST = 256;
 
     private static final ValueType<InstanceName> NAME =
@@ -82,11 +82,11 @@ final class InstanceKeys {
                 keys.rare("addresses", moving, List.of(), i -> i.subnetAddresses())
                         .describe(
                                 "virtual IP addresses, which [move with"
-                                        + " it](../groups.md#virtual-addresses)");
+                                        + " it](../operate/groups.md#virtual-addresses)");
         List<Integer> ports =
                 keys.rare("ports", new PortReader(context).kind(), List.of(), i -> i.ports())
                         .describe(
-                                "which are [closed](../groups.md#guarded-ports) without its lease");
+                                "which are [closed](../operate/groups.md#guarded-ports) without its lease");
         Publication publish =
                 keys.rare(
                                 "publish",
@@ -94,7 +94,7 @@ final class InstanceKeys {
                                 Publication.NONE,
                                 i -> i.publish())
                         .describe(
-                                "none", "how clients follow it [to another subnet](../subnets.md)");
+                                "none", "how clients follow it [to another subnet](../install/subnets.md)");
         if (publish.usesNodeAddress() && ports.isEmpty()) {
             keys.refuse(
                     "publish",
@@ -115,7 +115,7 @@ final class InstanceKeys {
                         .describe(
                                 "`freeze`; `kill` with an OCF service or an `after-stop` hook",
                                 "what becomes of its processes when [the lease runs"
-                                        + " out](../groups.md#when-the-lease-runs-out)");
+                                        + " out](../operate/groups.md#when-the-lease-runs-out)");
         ValueType<Databases> list =
                 new DatabaseKeys(new ColdDatabaseKeys(context, addresses)).kind();
         Databases databases =
@@ -132,7 +132,7 @@ final class InstanceKeys {
                         .filter(plan -> !copied.isEmpty());
         List<DirectoryConfiguration> files =
                 keys.rare("files", DirectoryKeys.KIND, List.of(), i -> i.files())
-                        .describe("which are [replicated](../files.md) to the standby");
+                        .describe("which are [replicated](../operate/file-replication.md) to the standby");
         if (!files.isEmpty()
                 && databases.run().stream()
                         .anyMatch(d -> d.withoutStandby() == WithoutStandby.WAIT)) {

@@ -64,11 +64,11 @@ public record PublishKeys(List<NodeName> nodes) {
         return new Publication(
                 keys.optional("routed", routed, Publication::routed)
                         .describe(
-                                "addresses that a [routing daemon](../subnets.md#routed-address) announces"),
+                                "addresses that a [routing daemon](../install/subnets.md#routed-address) announces"),
                 keys.optional("dns", dns, Publication::dns)
-                        .describe("a [name](../subnets.md#dns-record) that follows; needs `ports`"),
+                        .describe("a [name](../install/subnets.md#dns-record) that follows; needs `ports`"),
                 keys.optional("hook", hook, Publication::hook)
-                        .describe("[your program](../subnets.md#hook); needs `ports`"));
+                        .describe("[your program](../install/subnets.md#hook); needs `ports`"));
     }
 
     public static Routed routed(Keys<Routed> keys) {

@@ -35,7 +35,7 @@ public final class HookKeys {
                             ConfigSyntax.of(moment),
                             kind,
                             all -> all.stream().filter(h -> h.moment() == moment).findFirst())
-                    .describe("[when](../groups.md#hooks)")
+                    .describe("[when](../operate/groups.md#hooks)")
                     .ifPresent(hooks::add);
         }
         return hooks;

@@ -50,7 +50,7 @@ public final class ServiceKeys {
                         .describe("unique in its instance");
         ServiceKind kind =
                 keys.required("kind", KIND, PROCESS, s -> s.kind())
-                        .atStart("-", "[what runs](../groups.md#kinds-of-services)");
+                        .atStart("-", "[what runs](../operate/groups.md#kinds-of-services)");
         Optional<String> unit =
                 keys.optional("unit", UNIT, s -> s.runBy().filter(r -> s.kind() == SYSTEMD))
                         .atStart("-", "the unit of a service of kind `systemd`");
@@ -75,7 +75,7 @@ public final class ServiceKeys {
                         .describe("the process is running", "its health check");
         RunsOn runs =
                 keys.rare("runs", RUNS, RunsOn.ACTIVE, s -> s.runs())
-                        .describe("on which nodes: [both](../groups.md#services-on-both-nodes)");
+                        .describe("on which nodes: [both](../operate/groups.md#services-on-both-nodes)");
         boolean moves = runs == RunsOn.ACTIVE;
         boolean critical =
                 keys.or("critical", ValueType.FLAG, moves, s -> s.critical())
