@@ -2,18 +2,22 @@ package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.systemtests.lab.Lab;
 import io.understudy.systemtests.lab.Wires;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** A RADIUS pair that the quick start of docs/install/packages.md has made of two booted hosts. */
 final class QuickStart {
 
+    static final String APP_SERVER = "payara.micro.BootJar";
+
     private static final String DATABASE =
-            "jdbc:postgresql://10.77.0.100:5432/radius?connectTimeout=1&socketTimeout=2";
+            "jdbc:postgresql://%s:5432/radius?connectTimeout=1&socketTimeout=2";
 
     private final BareHosts hosts;
     private final GuidePair pair;
@@ -71,11 +75,32 @@ final class QuickStart {
 
     /** Starts writing to the RADIUS database through the virtual IP address. */
     WriteLoad startWriting() {
-        String password =
-                hosts.type(
-                        Layout.ALPHA, "cat /var/lib/understudy/databases/radius/radius/password");
-        return new WriteLoad(
-                hosts, () -> DriverManager.getConnection(DATABASE, "radius", password));
+        return new WriteLoad(hosts, database(Lab.VIRTUAL_4));
+    }
+
+    /** Returns how to connect to the RADIUS database at an address. */
+    IncreasingWriter.Connector database(String address) {
+        String password = hosts.type(Layout.ALPHA, "cat /var/lib/understudy/databases/radius/radius/password");
+        return () -> DriverManager.getConnection(DATABASE.formatted(address), "radius", password);
+    }
+
+    /** Returns the number of a node's process whose command line has these words. */
+    String process(String node, String words) {
+        return hosts.type(node, "ps -eww -o pid,args").lines().map(String::strip).filter(line -> line.contains(words))
+                .map(line -> line.split(" ", 2)[0]).findFirst().orElseThrow(() -> new AssertionError(node + " does not run " + words));
+    }
+
+    /** Boots a third host, and makes it the witness by the manual's commands. */
+    void addWitness(List<Path> packages) throws IOException {
+        hosts.bootNewServer(Layout.WITNESS);
+        hosts.download(Layout.WITNESS, packages);
+        hosts.type(Layout.WITNESS, "apt install -y /tmp/understudy-witness_*.deb");
+        hosts.type(Layout.ALPHA, "rm shown");
+        CompletableFuture<Void> added = hosts.beginSetup(Layout.ALPHA, "understudy witness add witness@" + Wires.address(Layout.WITNESS));
+        pair.awaitOutput(Layout.ALPHA, "cat shown", "understudy join ");
+        hosts.type(Layout.WITNESS, hosts.type(Layout.ALPHA, "grep -o 'understudy join .*' shown"));
+        added.join();
+        awaitRedundancy();
     }
 
     /**

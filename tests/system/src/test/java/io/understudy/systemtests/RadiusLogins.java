@@ -50,10 +50,15 @@ final class RadiusLogins {
                 BareHosts.CLIENT, LOGIN.formatted(user, address), "Received Access-Accept");
     }
 
+    /** Stops, and returns each login's result and milliseconds. */
+    List<String> stop() {
+        pair.awaitOutput(BareHosts.CLIENT, "touch logins.stop; ls", "logins.done");
+        return pair.hosts().type(BareHosts.CLIENT, "cat logins").lines().toList();
+    }
+
     /** Stops. Fails if a login has failed, and records the slowest as a benchmark figure. */
     void assertAllAccepted(String during, Duration aim) {
-        pair.awaitOutput(BareHosts.CLIENT, "touch logins.stop; ls", "logins.done");
-        List<String> logins = pair.hosts().type(BareHosts.CLIENT, "cat logins").lines().toList();
+        List<String> logins = stop();
         assertEquals(List.of(), logins.stream().filter(l -> !l.startsWith("accepted ")).toList());
         long longest =
                 logins.stream()

@@ -39,6 +39,11 @@ final class WriteLoad implements AutoCloseable {
                 () -> writer.acknowledgedSince(since) >= STEADY_WRITES);
     }
 
+    /** Returns whether a write was acknowledged between two times. */
+    boolean wroteBetween(long fromNanos, long untilNanos) {
+        return writer.acknowledged().stream().anyMatch(write -> write.nanos() - fromNanos > 0 && write.nanos() - untilNanos < 0);
+    }
+
     /** Returns the longest time without an acknowledged write since {@code nanos}. */
     Duration outageSince(long nanos) {
         return writer.longestGap(nanos, System.nanoTime()).length();

@@ -1,14 +1,19 @@
 package io.understudy.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.os.files.ReleaseCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher script of an installed release, with a Java that prints its home's jar. */
 class ReleaseCopyTest {
@@ -63,6 +68,39 @@ class ReleaseCopyTest {
 
         assertEquals("release 2\n", shell("home/bin/understudy node --config x"));
         assertEquals(shell("cat home/BUILD"), shell("ls -A cache"));
+    }
+
+    @Test
+    void aBuildOnTrialGivesWayAfterThreeStartsUntilThePreviousIsInstalledAgain() throws Exception {
+        String start = "home/bin/understudy node --config x 2> /dev/null";
+        shell(start);
+        ReleaseCache cache = new ReleaseCache(directory.resolve("home"), directory.resolve("cache").resolve(shell("cat home/BUILD").strip()));
+        shell(INSTALL.formatted(2));
+        cache.select(cache.installed(), Optional.of("u1"));
+
+        assertEquals("release 2\nrelease 2\nrelease 2\nrelease 1\nrelease 1\n", shell((start + "\n").repeat(5)));
+        assertEquals(Optional.of("u1"), cache.failedUpgrade());
+        assertEquals("release 1\n", shell("home/bin/understudy status"));
+        assertEquals("release 2\n", shell("UNDERSTUDY_BUILD=$(cat home/BUILD) home/bin/understudy status"));
+        assertTrue(cache.isPinned());
+
+        shell(INSTALL.formatted(1) + "home/libexec/copy-release");
+        assertFalse(cache.isPinned());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17, '', bundled", "17, --server /opt/payara6, release 1", "21, '', release 1"})
+    void theBundledJavaReplacesOnlyAnOldOne(int version, String option, String output) throws Exception {
+        shell("""
+                echo 'JAVA_VERSION="%d"' > java/release
+                cd home
+                mkdir -p runtime/bin
+                echo 'JAVA_VERSION="25"' > runtime/release
+                printf '#!/bin/sh\\necho bundled' > runtime/bin/java
+                chmod +x runtime/bin/java
+                rm BUILD
+                """.formatted(version));
+        assertEquals(output + "\n", shell("home/bin/understudy node --config x " + option));
     }
 
     @Test

@@ -3,19 +3,24 @@ package io.understudy.aaa.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.understudy.aaa.packet.Packet;
 import io.understudy.part.health.Health;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -97,6 +102,28 @@ class RadiusHealthTest {
         assertEquals(Health.Status.DEGRADED, health.checkPorts().orElseThrow().status());
         nanos.set(Duration.ofSeconds(30).toNanos());
         assertEquals(Health.Status.HUNG, health.checkPorts().orElseThrow().status());
+    }
+
+    @Test
+    void onlyAServerWithTheSameKeyIsAnsweredWithoutAClientEntry() throws Exception {
+        InetAddress own = InetAddress.getByName("127.0.43.1");
+        try (DatagramChannel port = DatagramChannel.open().bind(new InetSocketAddress(own, 0))) {
+            List<StatusProbe> probes = new ArrayList<>();
+            for (byte key : new byte[] {1, 1, 2}) {
+                probes.add(new StatusProbe(port.socket().getLocalPort(), Packet.ACCESS_ACCEPT, new SecureRandom()));
+                probes.get(probes.size() - 1).sharePairSecret(new byte[] {key});
+            }
+            Door.Visitor server = probes.get(0).before((datagram, from, back) -> {});
+            for (int asking = 1; asking <= 2; asking++) {
+                StatusProbe peer = probes.get(asking);
+                CompletableFuture<Boolean> answered = CompletableFuture.supplyAsync(() -> peer.answersAt(own));
+                ByteBuffer datagram = ByteBuffer.allocate(Packet.LONGEST);
+                InetSocketAddress from = (InetSocketAddress) port.receive(datagram);
+                server.receive(datagram.flip(), from, port);
+                assertEquals(asking == 1, answered.get());
+            }
+            assertEquals(1, probes.get(0).datagrams(), "the other key's request counts as a device's");
+        }
     }
 
     @Test

@@ -150,7 +150,9 @@ public final class Wires {
         Namespace host = Namespace.make(node);
         hosts.put(node, host);
         network.plug(host, device(node), "net", port(node));
-        network.plug(host, DIRECT, "direct", direct(node));
+        if (Layout.NODES.contains(node)) {
+            network.plug(host, DIRECT, "direct", direct(node));
+        }
         host.ip("link set " + device(node) + " address " + hardwareAddress);
     }
 
