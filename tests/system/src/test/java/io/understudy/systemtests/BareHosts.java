@@ -37,6 +37,8 @@ final class BareHosts implements AutoCloseable {
     private static final List<String> NAMES =
             List.of(Layout.ALPHA, Layout.BETA, Layout.WITNESS, CLIENT);
 
+    private static final String CLUSTER_PAGE = "install/cluster.md";
+
     /** A block of the guide and the host or hosts that its first line names. */
     private static final Pattern BLOCK =
             Pattern.compile("```sh\\n# on ([a-z, ]+)\\n(.*?)```", Pattern.DOTALL);
@@ -218,9 +220,30 @@ final class BareHosts implements AutoCloseable {
         void type(String host, String lines);
     }
 
-    /** Returns the guide. */
+    /** Returns the steps that set up two nodes and a witness. */
     String guide() throws IOException {
-        return page("install/cluster.md");
+        return guide(checkout);
+    }
+
+    /** Returns those steps in any release's checkout. */
+    static String guide(Path checkout) throws IOException {
+        if (!hasFolders(checkout)) {
+            return page(checkout, CLUSTER_PAGE);
+        }
+        return section(checkout, CLUSTER_PAGE, "With a witness")
+                + section(checkout, CLUSTER_PAGE, "Apply a group")
+                + section(checkout, CLUSTER_PAGE, "Test a switchover");
+    }
+
+    /** Returns the steps that set up two servers without a witness. */
+    String twoServersGuide() throws IOException {
+        return section(CLUSTER_PAGE, "Without a witness")
+                + section(CLUSTER_PAGE, "Apply a group")
+                + section(CLUSTER_PAGE, "Test a failover");
+    }
+
+    private static boolean hasFolders(Path checkout) {
+        return Files.isDirectory(checkout.resolve("docs/install"));
     }
 
     /** Returns a page of the manual. */
@@ -230,9 +253,9 @@ final class BareHosts implements AutoCloseable {
 
     /** Returns a page of the manual in any release's checkout. Before 1.0 it had no folders. */
     static String page(Path checkout, String name) throws IOException {
-        Path docs = checkout.resolve("docs");
-        String former = name.equals("install/cluster.md") ? "set-up.md" : "install.md";
-        return Files.readString(docs.resolve(Files.isDirectory(docs.resolve("install")) ? name : former));
+        String former = name.equals(CLUSTER_PAGE) ? "set-up.md" : "install.md";
+        return Files.readString(
+                checkout.resolve("docs").resolve(hasFolders(checkout) ? name : former));
     }
 
     /** Returns a section of a page, from its heading to the next one of that level. */

@@ -39,7 +39,7 @@ final class GuidePair implements AutoCloseable {
     static GuidePair install(BareHosts hosts, Path checkout) throws IOException {
         GuidePair pair = new GuidePair(hosts);
         try {
-            String guide = BareHosts.page(checkout, "install/cluster.md");
+            String guide = BareHosts.guide(checkout);
             BareHosts.follow(
                     guide.substring(0, guide.indexOf("**5. ")),
                     (host, lines) ->

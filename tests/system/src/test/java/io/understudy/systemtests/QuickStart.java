@@ -9,7 +9,7 @@ import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A RADIUS pair that the quick start of docs/install/packages.md has made of two booted hosts. */
+/** A RADIUS pair that docs/install/quick-start.md has made of two booted hosts. */
 final class QuickStart {
 
     private static final String DATABASE =
@@ -35,7 +35,7 @@ final class QuickStart {
         QuickStart start = new QuickStart(hosts);
         Layout.NODES.forEach(node -> hosts.download(node, packages));
         BareHosts.follow(
-                BareHosts.section(checkout, "install/packages.md", "Quick start"),
+                BareHosts.page(checkout, "install/quick-start.md"),
                 (host, lines) -> lines.lines().forEach(line -> start.type(host, line)));
         assertTrue(
                 start.typed.stream().anyMatch(line -> line.startsWith("radtest ")),

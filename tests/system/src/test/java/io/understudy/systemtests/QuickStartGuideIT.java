@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The quick start of docs/install/packages.md, typed word for word on two booted hosts. Under write load,
+ * docs/install/quick-start.md, typed word for word on two booted hosts. Under write load,
  * the pair then loses the power of its active host, and is restored from a backup on new hosts.
  */
 @Tag("system")

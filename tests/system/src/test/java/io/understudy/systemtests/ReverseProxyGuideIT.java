@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows docs/install/reverse-proxy.md with Debian's nginx and HAProxy. */
+/** Follows docs/install/https.md with Debian's nginx and HAProxy. */
 @Tag("system")
 @Tag("slow")
 @Order(290)
 @ExtendWith(GuidePairExtension.class)
 class ReverseProxyGuideIT {
 
-    private static final String PAGE = "install/reverse-proxy.md";
+    private static final String PAGE = "install/https.md";
     private static final String PROXY = BareHosts.CLIENT;
 
     /** The witness's host is the user's computer. */
@@ -50,7 +50,7 @@ class ReverseProxyGuideIT {
     void aUserSignsInThroughBothProxiesAndStaysSignedInWhenANodeStops(GuidePair pair)
             throws Exception {
         BareHosts hosts = pair.hosts();
-        pair.follow(PAGE, "Nodes");
+        pair.follow(PAGE, "Behind a reverse proxy");
         for (String node : Layout.NODES) {
             hosts.type(node, "systemctl restart understudy-node");
         }
@@ -60,7 +60,7 @@ class ReverseProxyGuideIT {
                         + " understudy people list",
                 "(?m)^\\s*proxied");
         hosts.type(PROXY, CERTIFICATE);
-        pair.follow(PAGE, "Proxy");
+        pair.follow(PAGE, "Configure the proxy");
 
         startProxy(pair, "nginx", START_NGINX);
         signInAndCheckAudit(pair);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Types docs/install/two-servers.md word for word on two fresh hosts, and cuts the power where it says. */
+/** Types docs/install/cluster.md word for word on two fresh hosts, and cuts the power where it says. */
 @Tag("system")
 @Order(16)
 @Tag("slow")
@@ -31,7 +31,7 @@ class TwoServersGuideIT {
         Assumptions.assumeTrue(obstacle.isEmpty(), () -> obstacle.orElse(""));
         try (BareHosts made = BareHosts.makeTwoServers()) {
             hosts = made;
-            String page = hosts.page("install/two-servers.md");
+            String page = hosts.twoServersGuide();
             assertTrue(page.contains(READY) && page.contains(FAILED_OVER));
             String[] halves = page.split(POWER_OFF);
             assertEquals(5, BareHosts.follow(halves[0], this::type));

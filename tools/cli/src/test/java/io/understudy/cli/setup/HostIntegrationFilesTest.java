@@ -58,7 +58,7 @@ class HostIntegrationFilesTest {
                         .toList();
         List<MatchResult> rows =
                 Pattern.compile("(?m)^\\| `cluster.port`[^|]*\\| (\\d+) \\| ([^|]+) \\|")
-                        .matcher(Files.readString(ROOT.resolve("docs/install/requirements.md")))
+                        .matcher(Files.readString(ROOT.resolve("docs/reference/ports.md")))
                         .results()
                         .toList();
         assertFalse(rows.isEmpty());

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The port tables of docs/install/requirements.md agree with what a default configuration yields. */
+/** The port tables of docs/reference/ports.md agree with what a default configuration yields. */
 class RequirementsPageTest {
 
     private static final Path ROOT = Path.of("../..");
@@ -61,7 +61,7 @@ class RequirementsPageTest {
         }
 
         Map<String, String> listed = new TreeMap<>();
-        ROW.matcher(Files.readString(ROOT.resolve("docs/install/requirements.md")))
+        ROW.matcher(Files.readString(ROOT.resolve("docs/reference/ports.md")))
                 .results()
                 .forEach(row -> listed.put(row.group(1), row.group(2)));
         assertEquals(defaults, listed);
