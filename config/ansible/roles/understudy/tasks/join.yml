@@ -11,7 +11,7 @@
       - hostvars[understudy_primary].understudy_node_file.stat.exists or not understudy_node_file.stat.exists
     fail_msg: >-
       This host belongs to a cluster, and another one has no node file. Replace a lost host with
-      "understudy invite NAME --recover"; see docs/operate/routine-tasks.md.
+      "understudy invite NAME --recover"; see docs/operate/replace-node.md.
     quiet: true
 
 - name: Set up the primary

@@ -32,7 +32,7 @@ const SECTIONS = {
   "licences/pair": "services/licence-server.html#one-licence-for-two-servers",
   "licences/registrations": "services/licence-server.html#troubleshooting",
   "licences/server": "services/licence-server.html#the-server-name",
-  "members": "operate/routine-tasks.html#quorum",
+  "members": "operate/quorum.html#quorum",
   "notices": "operate/alerts.html#configure",
   "pairing": "install/cluster.html#in-the-browser",
   "protect": "operate/protect-application.html#protect-an-application",
@@ -41,7 +41,7 @@ const SECTIONS = {
   "presence/presence": "services/chat.html#failover-and-switchover",
   "services": "services/README.html#built-in-services",
   "splits": "operate/split-brain.html#what-to-do",
-  "timers": "reference/timers.html#timers",
+  "timers": "reference/timers.html#profiles",
 };
 
 // A new tab keeps what the user has typed into a form.

@@ -172,7 +172,7 @@ public enum Fault {
         return moves;
     }
 
-    /** Returns the longest outage that docs/reference/timers.md derives. */
+    /** Returns the longest outage that docs/internals/outage-model.md derives. */
     public Duration worst() {
         return Outage.of(kind, Timers.FAST).worstTotal();
     }

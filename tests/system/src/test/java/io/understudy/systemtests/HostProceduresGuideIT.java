@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The procedures of docs/operate/routine-tasks.md, typed word for word on the pair of the quick start. */
+/** The procedures of docs/operate/replace-node.md, typed word for word on the pair of the quick start. */
 @Tag("system")
 @Tag("slow")
 @Order(16)
 class HostProceduresGuideIT {
 
-    private static final String PAGE = "operate/routine-tasks.md";
+    private static final String PAGE = "operate/replace-node.md";
 
     /** The status as one line, whatever its wrapping. */
     private static final String STATUS = "understudy status 2>&1 | tr -s ' \\n' ' '";

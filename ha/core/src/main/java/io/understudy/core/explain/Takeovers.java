@@ -6,7 +6,7 @@ import io.understudy.core.view.ClusterView;
 import java.util.List;
 import java.util.Objects;
 
-/** What a takeover would cost, by the arithmetic of docs/reference/timers.md. */
+/** What a takeover would cost, by the arithmetic of docs/internals/outage-model.md. */
 public final class Takeovers {
 
     private Takeovers() {}

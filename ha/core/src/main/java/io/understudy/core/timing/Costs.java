@@ -3,7 +3,7 @@ package io.understudy.core.timing;
 import java.time.Duration;
 
 /**
- * What the platform takes for a step that no timer decides: measured, not chosen. docs/reference/timers.md
+ * What the platform takes for a step that no timer decides: measured, not chosen. docs/internals/outage-model.md
  * says where each number comes from.
  *
  * @param question asking a peer's host whether the process is gone, with the answer

@@ -52,7 +52,7 @@ public record Outage(Fault fault, List<Term> expected, List<Term> worst) {
         }
     }
 
-    /** One summand: its name in docs/reference/timers.md, and how long it is. */
+    /** One summand: its name in docs/internals/outage-model.md, and how long it is. */
     public record Term(String name, Duration duration) {}
 
     /** Returns the outage of {@code fault} with the measured costs. */

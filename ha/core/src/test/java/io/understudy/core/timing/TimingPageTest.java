@@ -16,26 +16,35 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables of docs/reference/timers.md are what the code computes. To write them anew: {@code mvn -pl
+ * The tables of the timers and the outage model are what the code computes. To write them anew: {@code mvn -pl
  * ha/core test -Dtest=TimingPageTest -DargLine=-Dunderstudy.rewrite=true}.
  */
 class TimingPageTest {
 
-    private static final Path PAGE = Path.of("../..", "docs", "reference/timers.md");
+    private static final Path TIMERS = Path.of("../../docs/reference/timers.md");
+    private static final Path OUTAGES = Path.of("../../docs/internals/outage-model.md");
 
     @Test
-    void showsWhatTheCodeComputes() throws IOException {
-        String page = Files.readString(PAGE);
-        String expected = page;
-        expected = replace(expected, "timers", timers());
+    void theTimersPageShowsEveryProfile() throws IOException {
+        assertCurrent(TIMERS, replace(Files.readString(TIMERS), "timers", timers()));
+    }
+
+    @Test
+    void theOutageModelShowsWhatTheCodeComputes() throws IOException {
+        String expected = Files.readString(OUTAGES);
         expected = replace(expected, "outages-fast", outages(Timers.FAST));
         expected = replace(expected, "outages-classic", outages(Timers.CLASSIC));
         expected = replace(expected, "terms", terms());
         expected = replace(expected, "settling", settling());
+        assertCurrent(OUTAGES, expected);
+    }
+
+    private static void assertCurrent(Path page, String expected) throws IOException {
         if (Boolean.getBoolean("understudy.rewrite")) {
-            Files.writeString(PAGE, expected);
+            Files.writeString(page, expected);
         } else {
-            assertEquals(expected, page, "docs/reference/timers.md is stale: see this test's comment");
+            assertEquals(
+                    expected, Files.readString(page), page + " is stale: see this test's comment");
         }
     }
 

@@ -175,7 +175,7 @@ public final class Wires {
         host.ip("link set " + device + " up");
     }
 
-    /** As docs/operate/groups.md has it for networks that lose frames. */
+    /** As docs/operate/network.md has it for networks that lose frames. */
     private static void repeatSoon(Namespace host, String device, String own) {
         host.ip(
                 "route change "

@@ -82,11 +82,11 @@ final class InstanceKeys {
                 keys.rare("addresses", moving, List.of(), i -> i.subnetAddresses())
                         .describe(
                                 "virtual IP addresses, which [move with"
-                                        + " it](../operate/groups.md#virtual-addresses)");
+                                        + " it](../operate/virtual-ip.md)");
         List<Integer> ports =
                 keys.rare("ports", new PortReader(context).kind(), List.of(), i -> i.ports())
                         .describe(
-                                "which are [closed](../operate/groups.md#guarded-ports) without its lease");
+                                "which are [closed](../operate/network.md#guarded-ports) without its lease");
         Publication publish =
                 keys.rare(
                                 "publish",
