@@ -1,4 +1,4 @@
-# HPE Aruba switches with ArubaOS-CX. See docs/services/device-kinds.md.
+# HPE Aruba switches with ArubaOS-CX. See docs/services/devices.md.
 title: ArubaOS-CX
 ask: show version
 knows: '(?:ArubaOS|AOS)-CX.*?Version +: (?<version>\S+)'

@@ -1,4 +1,4 @@
-# Juniper devices with Junos. See docs/services/device-kinds.md.
+# Juniper devices with Junos. See docs/services/devices.md.
 title: Junos
 ask: show version
 knows: '(?:Junos: |JUNOS (?:Base OS boot|Software Release|\w+ +Software Suite) \[)(?<version>[^\s\]]+)'

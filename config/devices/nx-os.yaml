@@ -1,4 +1,4 @@
-# Cisco Nexus switches. See docs/services/device-kinds.md.
+# Cisco Nexus switches. See docs/services/devices.md.
 title: Cisco NX-OS
 ask: show version
 knows: 'Cisco Nexus Operating System.*?(?:NXOS|system): +version (?<version>\S+)'

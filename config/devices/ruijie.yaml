@@ -1,4 +1,4 @@
-# Ruijie switches and wireless controllers with RGOS. See docs/services/device-kinds.md.
+# Ruijie switches and wireless controllers with RGOS. See docs/services/devices.md.
 title: Ruijie RGOS
 ask: show version
 knows: 'Ruijie.*?System software version *: *(?<version>[^\r\n,]*[^\s,])'

@@ -1,4 +1,4 @@
-# Huawei switches and firewalls with VRP 5. See docs/services/device-kinds.md.
+# Huawei switches and firewalls with VRP 5. See docs/services/devices.md.
 title: Huawei VRP 5
 ask: display version
 knows: 'VRP \(R\) [Ss]oftware, Version (?<version>5\.\d+ \([^)\n]*V\d+R[^)\n]*\))'

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/services/radius/README.md, typed word for word, with radtest and eapol_test as clients. */
+/** The set-up of RADIUS and EAP, typed word for word, with radtest and eapol_test as clients. */
 @Tag("system")
 @Tag("slow")
 @Order(200)
@@ -61,7 +61,7 @@ class RadiusGuideIT {
         for (String node : Layout.NODES) {
             hosts.restoreUnit(node, "freeradius.service");
         }
-        pair.follow("services/radius/README.md", "PEAP, TTLS and TLS");
+        pair.follow("services/radius/eap.md", "PEAP, TTLS and TLS");
         String authority = hosts.type(Layout.ALPHA, "cat radius-ca.pem");
         hosts.type(BareHosts.CLIENT, "echo '%s' > radius-ca.pem".formatted(authority));
         pair.awaitOutput(BareHosts.CLIENT, PEAP, "^SUCCESS$");
