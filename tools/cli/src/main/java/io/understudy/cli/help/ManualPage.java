@@ -61,11 +61,8 @@ final class ManualPage {
             String name = before + sub.getKey();
             lines.add(".SS \"" + name + synopsis(spec) + "\"");
             lines.add(text(header(spec)));
-            if (sub.getValue().getSubcommands().isEmpty()
-                    || !spec.positionalParameters().isEmpty()) {
-                spec.positionalParameters().forEach(this::parameter);
-                spec.options().stream().filter(o -> !o.inherited()).forEach(this::option);
-            }
+            spec.positionalParameters().forEach(this::parameter);
+            spec.options().stream().filter(o -> !o.inherited()).forEach(this::option);
             commands(sub.getValue(), name + " ");
         }
     }
