@@ -69,7 +69,7 @@ class ContainerIT {
 
     @Test
     void manualIsServedWithoutSignIn() throws Exception {
-        HttpResponse<String> page = get("manual/console.html", false);
+        HttpResponse<String> page = get("manual/operate/console.html", false);
         assertTrue(page.body().contains("<h2 id=\"search\">"), page.body());
         assertEquals(200, get("manual/images/dashboard.png", false).statusCode());
         assertEquals(404, get("manual/missing.html", false).statusCode());

@@ -54,8 +54,8 @@ class SettingsPageTest {
     @Test
     void aTableOfAGuideStatesTheDeclaredDefault() throws IOException {
         int rows = 0;
-        try (Stream<Path> pages = Files.list(DOCS)) {
-            for (Path page : pages.filter(Files::isRegularFile).toList()) {
+        try (Stream<Path> pages = Files.walk(DOCS)) {
+            for (Path page : pages.filter(SettingsPageTest::isHandwritten).toList()) {
                 for (String row :
                         Files.readString(page)
                                 .lines()
@@ -76,6 +76,10 @@ class SettingsPageTest {
             }
         }
         assertTrue(rows > 20, "found only " + rows + " rows");
+    }
+
+    private static boolean isHandwritten(Path file) {
+        return file.toString().endsWith(".md") && !file.equals(PAGE);
     }
 
     private static String value(Setting setting) {

@@ -58,7 +58,7 @@ class ManualTest {
     @Test
     void sectionsThatTheAlarmsPageLinksToExist() throws IOException {
         List<String> links =
-                Pattern.compile("[\\w-]+\\.html#[\\w-]+")
+                Pattern.compile("[\\w/-]+\\.html#[\\w-]+")
                         .matcher(Files.readString(WEBAPP.resolve("alarms/page.js")))
                         .results()
                         .map(link -> link.group())

@@ -92,7 +92,7 @@ public record Timers(
                     Duration.ofSeconds(1));
 
     /**
-     * The defaults of the reference systems under our names: calm, slow. docs/reference/timers.md says which
+     * The defaults of the reference systems under our names: calm, slow. docs/reference/compatibility.md says which
      * of their parameters became which timer. The members' heartbeat, which all groups share, stays
      * as it is.
      */

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * The {@code session} key of a template: behaviour that only some shells have. {@code
- * docs/services/device-kinds.md} explains each key.
+ * docs/reference/device-templates.md} explains each key.
  *
  * @param candidate null if commands take effect at once
  * @param test null if the answer to a test login precedes the prompt and uses common words
