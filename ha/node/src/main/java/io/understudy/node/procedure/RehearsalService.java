@@ -27,6 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -50,7 +52,7 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
 
     private long runnerSeenAt;
 
-    private record Execution(String id, Thread thread, CompletableFuture<Rehearsal> report) {}
+    private record Execution(String id, Thread thread, CompletableFuture<Rehearsal> report, AtomicReference<Phrase> activity) {}
 
     public RehearsalService(ProcedureContext context, ClientProbes probes, ServerCrash crash) {
         this.context = context;
@@ -230,28 +232,28 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
             } else if (context.millis() - runnerSeenAt > OFFLINE_MILLIS) {
                 end(interrupted);
             }
+        } else if (own.isPresent() && own.get().thread().isAlive()) {
+            // Not recorded by the run itself: a move may leave the pair without a majority briefly.
+            change(rehearsal.id(), one -> one.doing(own.get().activity().get()));
         } else if (own.isPresent()) {
-            if (!own.get().thread().isAlive()) {
-                end(own.get().report().getNow(interrupted));
-            }
+            end(own.get().report().getNow(interrupted));
         } else if (rehearsal.activity() != null) {
             end(interrupted);
-        } else if (change(rehearsal.id(), one -> one.doing(Phrase.of("rehearsal.probing")))
-                .filter(Rehearsal::running)
-                .isPresent()) {
-            CompletableFuture<Rehearsal> report = new CompletableFuture<>();
-            execution =
-                    Optional.of(
-                            new Execution(
-                                    rehearsal.id(),
-                                    Threads.start(
-                                            "understudy-rehearsal",
-                                            () -> execute(rehearsal, report)),
-                                    report));
+        } else {
+            begin(rehearsal);
         }
     }
 
-    private void execute(Rehearsal rehearsal, CompletableFuture<Rehearsal> report) {
+    private void begin(Rehearsal rehearsal) throws RefusedException {
+        AtomicReference<Phrase> activity = new AtomicReference<>(Phrase.of("rehearsal.probing"));
+        if (change(rehearsal.id(), one -> one.doing(activity.get())).filter(Rehearsal::running).isPresent()) {
+            CompletableFuture<Rehearsal> report = new CompletableFuture<>();
+            Thread thread = Threads.start("understudy-rehearsal", () -> execute(rehearsal, activity::set, report));
+            execution = Optional.of(new Execution(rehearsal.id(), thread, report, activity));
+        }
+    }
+
+    private void execute(Rehearsal rehearsal, Consumer<Phrase> progress, CompletableFuture<Rehearsal> report) {
         InstanceName name = InstanceName.of(rehearsal.instance());
         context.events()
                 .append(
@@ -266,7 +268,7 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
                                     context,
                                     rehearsal,
                                     instance,
-                                    activity -> show(rehearsal.id(), activity))
+                                    progress)
                             .run(probes, crash, comparison));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -276,17 +278,6 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
                     rehearsal.ended(
                             RehearsalVerdict.FAILED,
                             RehearsalResult.without(context.now(), Phrase.cause(e))));
-        }
-    }
-
-    private void show(String id, Phrase activity) {
-        try {
-            change(id, rehearsal -> rehearsal.doing(activity));
-        } catch (RefusedException noMajority) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "a rehearsal's progress is not recorded",
-                    noMajority);
         }
     }
 
