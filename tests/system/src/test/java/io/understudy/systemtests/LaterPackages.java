@@ -20,7 +20,6 @@ record LaterPackages(Path directory) {
             sed -i "s/^Version: .*/Version: $1/" DEBIAN/control
             rm DEBIAN/md5sums
             dpkg-deb --root-owner-group -Znone --build . "$2"
-            rm -r "$0"
             """;
 
     /** What is wrong with the node's package. */
@@ -37,19 +36,27 @@ record LaterPackages(Path directory) {
         List<Path> made = new ArrayList<>();
         for (Path current : BuiltPackages.debs()) {
             String name = current.getFileName().toString().split("_", 2)[0];
-            Path tree = directory.resolve("tree");
-            BuiltPackages.succeed("dpkg-deb", "--raw-extract", current.toString(), tree.toString());
-            Path home = tree.resolve("usr/lib/understudy");
-            if (name.equals("understudy") && defect == Defect.NO_APPLICATION) {
-                Files.writeString(home.resolve("understudy.war"), "no archive");
-            } else if (name.equals("understudy") && defect == Defect.NO_RADIUS) {
-                try (FileSystem jar = FileSystems.newFileSystem(home.resolve("lib/cli/understudy-aaa.jar"))) {
-                    Files.delete(jar.getPath("io/understudy/aaa/server/RadiusHealth.class"));
-                }
-            }
+            // In memory, because the hosts' disks share this machine's.
+            Path tree = Files.createTempDirectory(Path.of("/dev/shm"), "understudy-package-").resolve("tree");
             made.add(directory.resolve(name + "_later.deb"));
-            BuiltPackages.succeed("sh", "-ec", REPACK, tree.toString(), version, made.get(made.size() - 1).toString());
+            try {
+                BuiltPackages.succeed("dpkg-deb", "--raw-extract", current.toString(), tree.toString());
+                damage(tree.resolve("usr/lib/understudy"), name.equals("understudy") ? defect : Defect.NONE);
+                BuiltPackages.succeed("sh", "-ec", REPACK, tree.toString(), version, made.get(made.size() - 1).toString());
+            } finally {
+                ClusterFiles.delete(tree.getParent());
+            }
         }
         return made;
+    }
+
+    private static void damage(Path home, Defect defect) throws IOException {
+        if (defect == Defect.NO_APPLICATION) {
+            Files.writeString(home.resolve("understudy.war"), "no archive");
+        } else if (defect == Defect.NO_RADIUS) {
+            try (FileSystem jar = FileSystems.newFileSystem(home.resolve("lib/cli/understudy-aaa.jar"))) {
+                Files.delete(jar.getPath("io/understudy/aaa/server/RadiusHealth.class"));
+            }
+        }
     }
 }

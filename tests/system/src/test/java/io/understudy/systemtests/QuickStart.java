@@ -90,6 +90,14 @@ final class QuickStart {
                 .map(line -> line.split(" ", 2)[0]).findFirst().orElseThrow(() -> new AssertionError(node + " does not run " + words));
     }
 
+    /** Waits until alpha is active with a ready standby. A busy machine may have caused a failover. */
+    void bringHome() {
+        if (!awaitRedundancy().equals(Layout.ALPHA)) {
+            hosts.type(Layout.ALPHA, "understudy failback radius --wait 60s");
+            awaitRedundancy();
+        }
+    }
+
     /** Boots a third host, and makes it the witness by the manual's commands. */
     void addWitness(List<Path> packages) throws IOException {
         hosts.bootNewServer(Layout.WITNESS);

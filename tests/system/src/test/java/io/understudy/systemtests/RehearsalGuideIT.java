@@ -42,6 +42,7 @@ class RehearsalGuideIT {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         hosts = BareHosts.bootTwoServers();
         site = QuickStart.follow(hosts);
+        site.bringHome();
     }
 
     @AfterAll

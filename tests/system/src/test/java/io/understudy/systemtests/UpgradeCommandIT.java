@@ -68,7 +68,7 @@ class UpgradeCommandIT {
 
     @BeforeEach
     void logIn() {
-        site.awaitRedundancy();
+        site.bringHome();
         logins = RadiusLogins.start(site.pair());
     }
 
@@ -88,11 +88,13 @@ class UpgradeCommandIT {
         List<Path> packages = later.make("1.0.1+1", Defect.NONE);
         Layout.NODES.forEach(node -> hosts.download(node, packages));
         hosts.type(BETA, "apt install -y /tmp/understudy_*.deb");
+        site.bringHome();
         assertFails("understudy upgrade plan", "beta has the package 1.0.1+1 installed");
         hosts.type(ALPHA, "echo 'a long passphrase for the backup' > passphrase");
 
         BareHosts.follow(hosts.section(PAGE, "Upgrade with one command"), (host, lines) -> {
             if (lines.contains("understudy upgrade")) {
+                site.bringHome();
                 hosts.type(host, lines.strip() + " --soak 20s > upgrading 2>&1 &\necho $! > upgrading.pid");
             } else if (!host.equals(WITNESS)) {
                 hosts.type(host, lines);
@@ -151,7 +153,7 @@ class UpgradeCommandIT {
             hosts.download(member, packages);
             hosts.type(member, "apt install -y /tmp/understudy" + (member.equals(WITNESS) ? "-witness" : "") + "_*.deb");
         }
-        site.awaitRedundancy();
+        site.bringHome();
     }
 
     private static String succeed(String host, String lines) {

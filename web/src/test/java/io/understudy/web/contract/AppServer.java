@@ -3,6 +3,7 @@ package io.understudy.web.contract;
 import io.understudy.core.testing.Configured;
 import io.understudy.testsupport.WaitTimeoutError;
 import io.understudy.web.node.FakeHosts;
+import io.understudy.web.node.FakeProcedures;
 import io.understudy.web.node.FakeSplits;
 import io.understudy.web.node.MemoryAudit;
 import io.understudy.web.node.MemoryRoster;
@@ -51,6 +52,7 @@ final class AppServer implements Closeable {
                         MemoryAudit.class,
                         MemoryRoster.class,
                         FakeSplits.class,
+                        FakeProcedures.class,
                         FakeHosts.class,
                         Configured.class)
                 .as(ZipExporter.class)
