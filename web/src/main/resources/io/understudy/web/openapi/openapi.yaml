@@ -6713,6 +6713,137 @@ paths:
                   type: "string"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/rehearsals:
+    get:
+      tags:
+      - "rehearsals"
+      operationId: "listRehearsals"
+      summary: "List the rehearsals and their schedules"
+      x-permission: "cluster.read"
+      responses:
+        "200":
+          description: "The kept reports, and the schedules"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RehearsalList"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "rehearsals"
+      operationId: "startRehearsal"
+      summary: "Start a rehearsal"
+      x-permission: "instance.rehearse"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RehearsalRequest"
+      responses:
+        "200":
+          description: "The rehearsal has started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rehearsal"
+        "400":
+          description: "A field is invalid"
+          $ref: "#/components/responses/Problem"
+        "404":
+          description: "There is no such instance"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "The pair is not healthy, or busy"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/rehearsals/schedules/{instance}:
+    put:
+      tags:
+      - "rehearsals"
+      operationId: "scheduleRehearsals"
+      summary: "Set the rehearsal schedule of an instance"
+      description: "The schedule `off` removes it."
+      x-permission: "instance.rehearse"
+      parameters:
+      - name: "instance"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RehearsalScheduleRequest"
+      responses:
+        "200":
+          description: "The new schedule"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RehearsalSchedule"
+        "400":
+          description: "A field is invalid"
+          $ref: "#/components/responses/Problem"
+        "404":
+          description: "There is no such instance"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/rehearsals/{id}:
+    get:
+      tags:
+      - "rehearsals"
+      operationId: "showRehearsal"
+      summary: "Show a rehearsal and its report"
+      x-permission: "cluster.read"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "The rehearsal"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rehearsal"
+        "404":
+          description: "It is unknown, or no longer kept"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/rehearsals/{id}/cancel:
+    post:
+      tags:
+      - "rehearsals"
+      operationId: "cancelRehearsal"
+      summary: "End a rehearsal early, and move the instance back"
+      x-permission: "instance.move"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "The rehearsal, which is ending"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rehearsal"
+        "409":
+          description: "It is not running"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/self-service:
     get:
       tags:
@@ -7527,6 +7658,141 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TimersView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/upgrade:
+    get:
+      tags:
+      - "upgrade"
+      operationId: "showUpgrade"
+      summary: "Show the running or the last upgrade"
+      x-permission: "cluster.read"
+      responses:
+        "200":
+          description: "The upgrade"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Upgrade"
+        "404":
+          description: "There has been no upgrade"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      tags:
+      - "upgrade"
+      operationId: "startUpgrade"
+      summary: "Start an upgrade"
+      description: "Name a cluster backup in `archive`, or set `withoutBackup`."
+      x-permission: "cluster.upgrade"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpgradeRequest"
+      responses:
+        "200":
+          description: "The upgrade has started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Upgrade"
+        "400":
+          description: "A field is invalid"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "The plan has an obstacle"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/upgrade/pause:
+    post:
+      tags:
+      - "upgrade"
+      operationId: "pauseUpgrade"
+      summary: "Start no further step of the upgrade"
+      x-permission: "cluster.upgrade"
+      responses:
+        "200":
+          description: "The upgrade"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Upgrade"
+        "404":
+          description: "There has been no upgrade"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "That is not possible in its state"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/upgrade/plan:
+    get:
+      tags:
+      - "upgrade"
+      operationId: "planUpgrade"
+      summary: "Check all members, and list the steps of an upgrade"
+      x-permission: "configuration.read"
+      parameters:
+      - name: "failback"
+        in: "query"
+        schema:
+          type: "boolean"
+          default: true
+      responses:
+        "200":
+          description: "The steps, or the obstacle"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpgradePlan"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/upgrade/resume:
+    post:
+      tags:
+      - "upgrade"
+      operationId: "resumeUpgrade"
+      summary: "Continue a paused upgrade"
+      x-permission: "cluster.upgrade"
+      responses:
+        "200":
+          description: "The upgrade"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Upgrade"
+        "404":
+          description: "There has been no upgrade"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "That is not possible in its state"
+          $ref: "#/components/responses/Problem"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/upgrade/rollback:
+    post:
+      tags:
+      - "upgrade"
+      operationId: "rollBackUpgrade"
+      summary: "Return all members to their previous builds"
+      x-permission: "cluster.upgrade"
+      responses:
+        "200":
+          description: "The upgrade"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Upgrade"
+        "404":
+          description: "There has been no upgrade"
+          $ref: "#/components/responses/Problem"
+        "409":
+          description: "That is not possible in its state"
+          $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/witness:
@@ -14490,6 +14756,254 @@ components:
       required:
       - "days"
       - "most"
+    Rehearsal:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "string"
+          - "null"
+        instance:
+          type:
+          - "string"
+          - "null"
+        settings:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RehearsalSettings"
+        verdict:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RehearsalVerdict"
+        by:
+          type:
+          - "string"
+          - "null"
+        started:
+          type:
+          - "string"
+          - "null"
+        active:
+          type:
+          - "string"
+          - "null"
+        standby:
+          type:
+          - "string"
+          - "null"
+        versions:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+        cancelledBy:
+          type:
+          - "string"
+          - "null"
+        activity:
+          type:
+          - "string"
+          - "null"
+        result:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RehearsalResult"
+        activityMessage:
+          $ref: "#/components/schemas/Phrase"
+    RehearsalList:
+      type: "object"
+      properties:
+        rehearsals:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/Rehearsal"
+        schedules:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/RehearsalSchedule"
+    RehearsalRehearsedService:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        probe:
+          type:
+          - "string"
+          - "null"
+        answered:
+          type: "integer"
+          format: "int64"
+        unanswered:
+          type: "integer"
+          format: "int64"
+        outageMillis:
+          type: "integer"
+          format: "int64"
+        returnOutageMillis:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+        missingWrites:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+      required:
+      - "answered"
+      - "unanswered"
+      - "outageMillis"
+    RehearsalRequest:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        mode:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RehearsalSettingsRehearsalMode"
+        stay:
+          type:
+          - "string"
+          - "null"
+        maxOutage:
+          type:
+          - "string"
+          - "null"
+        dryRun:
+          type:
+          - "boolean"
+          - "null"
+    RehearsalResult:
+      type: "object"
+      properties:
+        ended:
+          type:
+          - "string"
+          - "null"
+        services:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/RehearsalRehearsedService"
+        moves:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/MoveView"
+        compared:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        unprotectedMillis:
+          type: "integer"
+          format: "int64"
+        problem:
+          type:
+          - "string"
+          - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+      required:
+      - "unprotectedMillis"
+    RehearsalSchedule:
+      type: "object"
+      properties:
+        instance:
+          type:
+          - "string"
+          - "null"
+        schedule:
+          type:
+          - "string"
+          - "null"
+        zone:
+          type:
+          - "string"
+          - "null"
+        windowMillis:
+          type: "integer"
+          format: "int64"
+        settings:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RehearsalSettings"
+        handled:
+          type:
+          - "string"
+          - "null"
+      required:
+      - "windowMillis"
+    RehearsalScheduleRequest:
+      type: "object"
+      properties:
+        schedule:
+          type:
+          - "string"
+          - "null"
+        zone:
+          type:
+          - "string"
+          - "null"
+        window:
+          type:
+          - "string"
+          - "null"
+        mode:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RehearsalSettingsRehearsalMode"
+        stay:
+          type:
+          - "string"
+          - "null"
+        maxOutage:
+          type:
+          - "string"
+          - "null"
+    RehearsalSettings:
+      type: "object"
+      properties:
+        mode:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/RehearsalSettingsRehearsalMode"
+        stayMillis:
+          type: "integer"
+          format: "int64"
+        maxOutageMillis:
+          type: "integer"
+          format: "int64"
+      required:
+      - "stayMillis"
+      - "maxOutageMillis"
+    RehearsalSettingsRehearsalMode:
+      type: "string"
+      enum:
+      - "CHECK"
+      - "SWITCHOVER"
+      - "FAILOVER"
+    RehearsalVerdict:
+      type: "string"
+      enum:
+      - "RUNNING"
+      - "PASSED"
+      - "FAILED"
+      - "SKIPPED"
+      - "CANCELLED"
     Relogin:
       type: "object"
       properties:
@@ -15958,6 +16472,165 @@ components:
           type:
           - "string"
           - "null"
+    Upgrade:
+      type: "object"
+      properties:
+        id:
+          type:
+          - "string"
+          - "null"
+        state:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/UpgradeState"
+        rollback:
+          type: "boolean"
+        by:
+          type:
+          - "string"
+          - "null"
+        started:
+          type:
+          - "string"
+          - "null"
+        archive:
+          type:
+          - "string"
+          - "null"
+        soakMillis:
+          type: "integer"
+          format: "int64"
+        members:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/UpgradeMember"
+        placement:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+        steps:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/UpgradeStep"
+        position:
+          type: "integer"
+          format: "int32"
+        actions:
+          type: "integer"
+          format: "int32"
+        activity:
+          type:
+          - "string"
+          - "null"
+        cause:
+          type:
+          - "string"
+          - "null"
+        activityMessage:
+          $ref: "#/components/schemas/Phrase"
+        causeMessage:
+          $ref: "#/components/schemas/Phrase"
+      required:
+      - "rollback"
+      - "soakMillis"
+      - "position"
+      - "actions"
+    UpgradeMember:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        from:
+          type:
+          - "string"
+          - "null"
+        to:
+          type:
+          - "string"
+          - "null"
+    UpgradePlan:
+      type: "object"
+      properties:
+        members:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/UpgradeMember"
+        placement:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
+        steps:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/UpgradeStep"
+        obstacle:
+          type:
+          - "string"
+          - "null"
+        obstacleMessage:
+          $ref: "#/components/schemas/Phrase"
+    UpgradeRequest:
+      type: "object"
+      properties:
+        soak:
+          type:
+          - "string"
+          - "null"
+        failback:
+          type:
+          - "boolean"
+          - "null"
+        archive:
+          type:
+          - "string"
+          - "null"
+        withoutBackup:
+          type:
+          - "boolean"
+          - "null"
+    UpgradeState:
+      type: "string"
+      enum:
+      - "RUNNING"
+      - "PAUSED"
+      - "DONE"
+      - "ROLLED_BACK"
+    UpgradeStep:
+      type: "object"
+      properties:
+        kind:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/UpgradeStepKind"
+        member:
+          type:
+          - "string"
+          - "null"
+        build:
+          type:
+          - "string"
+          - "null"
+    UpgradeStepKind:
+      type: "string"
+      enum:
+      - "RESTART"
+      - "SWITCH_OVER"
+      - "SOAK"
+      - "RESTORE_PLACEMENT"
     UserHome:
       type: "object"
       properties:

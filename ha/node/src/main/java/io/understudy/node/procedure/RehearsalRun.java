@@ -28,6 +28,7 @@ import java.util.function.Function;
 final class RehearsalRun {
 
     private static final long POLL_MILLIS = 250;
+    private static final long PHASES_MILLIS = 15_000;
     private static final long CHECK_MILLIS = 3_000;
     private static final Duration ANSWER_GRACE = Duration.ofSeconds(30);
     private static final Duration STEP_LIMIT = Duration.ofMinutes(15);
@@ -199,6 +200,12 @@ final class RehearsalRun {
         }
         awaitAnswers();
         await(InstanceFacts::whyNotReady, stepLimit());
+        // A move's phases are published a few seconds after it.
+        long epoch = view().map(ClusterView.Instance::epoch).orElse(firstEpoch);
+        long end = context.millis() + PHASES_MILLIS;
+        while (epoch > firstEpoch && !moves.containsKey(epoch) && context.millis() < end) {
+            poll();
+        }
     }
 
     private void move(String to) throws Abort, InterruptedException {
