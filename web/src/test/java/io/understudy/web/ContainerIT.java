@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -193,7 +195,7 @@ class ContainerIT {
 
     /** More of them than the container has threads. */
     @Test
-    void halfSentSignInsHoldNoThreadAndAreCompletedOrTimedOut() throws Exception {
+    void halfSentSignInsLeaveThreadsFreeAndAreCompletedOrTimedOut() throws Exception {
         List<Socket> clients = new ArrayList<>();
         try {
             for (int i = 0; i < 300; i++) {
@@ -233,6 +235,20 @@ class ContainerIT {
                                 .POST(chunked));
 
         assertTrue(answer.body().contains("\"code\":\"NOT_CONFIGURED\""), answer.body());
+    }
+
+    @Test
+    void aBodyThatFollowsItsHeadCloselyAlwaysArrives() throws Exception {
+        Random random = new Random(1);
+        for (int i = 0; i < 1_000; i++) {
+            try (Socket client = beginSignIn(9)) {
+                LockSupport.parkNanos(random.nextInt(1_000_000));
+                client.getOutputStream().write("x\":1}".getBytes(StandardCharsets.US_ASCII));
+                String answer =
+                        new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertTrue(answer.contains("'nix'"), answer);
+            }
+        }
     }
 
     @Test

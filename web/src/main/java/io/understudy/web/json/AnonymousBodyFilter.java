@@ -17,9 +17,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /**
- * Keeps clients without credentials from holding request threads with slow bodies. Their body is
- * received without a thread, within limits of size, time and number, before a resource sees it.
- * Requests with valid credentials pass unchanged, so that large uploads are streamed.
+ * Keeps clients without credentials from holding all request threads with slow bodies. Their body
+ * is received within limits of size, time and number, before a resource sees it. Requests with
+ * valid credentials pass unchanged, so that large uploads are streamed.
  */
 public final class AnonymousBodyFilter extends HttpFilter {
 
@@ -33,10 +33,18 @@ public final class AnonymousBodyFilter extends HttpFilter {
     static final String TOO_LARGE = "understudy.body.too-large";
 
     private static final int MAX_PENDING = 1000;
+
+    /**
+     * So many requests wait for their body on a thread. Payara's non-blocking read sometimes fails
+     * on a body that arrives just as it begins, which is when most clients send theirs.
+     */
+    private static final int MAX_WAITING_THREADS = 2;
+
     private static final long serialVersionUID = 1L;
 
     private final transient Predicate<HttpServletRequest> authenticated;
     private final Semaphore pending = new Semaphore(MAX_PENDING);
+    private final Semaphore waitingThreads = new Semaphore(MAX_WAITING_THREADS);
 
     /**
      * @param authenticated whether a request has valid credentials
@@ -72,12 +80,56 @@ public final class AnonymousBodyFilter extends HttpFilter {
         } else if (!chunked && !unknown && input.available() >= length) {
             buffered.setBody(input.readNBytes((int) length));
             chain.doFilter(buffered, response);
+        } else if (!chunked && !unknown && waitingThreads.tryAcquire()) {
+            if (receive(buffered, response, input, (int) length)) {
+                chain.doFilter(buffered, response);
+            }
         } else if (pending.tryAcquire()) {
             collect(buffered, response, input);
         } else {
             response.setHeader("Retry-After", Long.toString(TIMEOUT.toSeconds()));
             refuse(request, response, ErrorCode.TOO_MANY_ATTEMPTS, Phrase.of("bodies-pending"));
         }
+    }
+
+    /** Reads the body on this thread. Returns false if it has refused the request instead. */
+    private boolean receive(
+            BufferedRequest request,
+            HttpServletResponse response,
+            ServletInputStream input,
+            int length)
+            throws IOException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        byte[] body = new byte[length];
+        int received = 0;
+        try {
+            for (int read = 0;
+                    read >= 0 && received < length && System.nanoTime() - deadline < 0; ) {
+                read = input.read(body, received, length - received);
+                received += Math.max(read, 0);
+            }
+        } catch (IOException e) {
+            System.getLogger(AnonymousBodyFilter.class.getName())
+                    .log(System.Logger.Level.DEBUG, "a body is late or broken off", e);
+        } finally {
+            waitingThreads.release();
+        }
+        if (received == length) {
+            request.setBody(body);
+        } else if (System.nanoTime() - deadline < 0) {
+            refuse(
+                    request,
+                    response,
+                    ErrorCode.MALFORMED_REQUEST,
+                    Phrase.of("heard.body-incomplete"));
+        } else {
+            refuse(
+                    request,
+                    response,
+                    ErrorCode.REQUEST_TIMEOUT,
+                    Phrase.of("body-late", TIMEOUT.toSeconds()));
+        }
+        return received == length;
     }
 
     private void collect(
