@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/operate/monitoring-systems.md and its files, checked by promtool and a Nagios plugin library. */
+/**
+ * docs/operate/monitoring-systems.md and its files, checked by promtool and a Nagios plugin
+ * library.
+ */
 @Tag("full")
 class MonitoringSystemsTest {
 

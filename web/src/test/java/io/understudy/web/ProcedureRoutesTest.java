@@ -39,18 +39,25 @@ class ProcedureRoutesTest {
     void omittedFieldsGetTheDocumentedDefaults() throws Exception {
         assertEquals(200, server.post("/upgrade", "{\"withoutBackup\":true}").statusCode());
         assertEquals(200, server.post("/rehearsals", "{\"instance\":\"nms\"}").statusCode());
-        assertEquals(List.of("upgrade PT5M true null", "rehearse nms RehearsalSettings[mode=SWITCHOVER, stayMillis=60000, maxOutageMillis=30000]"), server.node.procedures.asked);
+        assertEquals(
+                List.of(
+                        "upgrade PT5M true null",
+                        "rehearse nms RehearsalSettings[mode=SWITCHOVER, stayMillis=60000, maxOutageMillis=30000]"),
+                server.node.procedures.asked);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "/upgrade | {} | 400 | archive",
-        "/upgrade | {\"withoutBackup\":true,\"soak\":\"2d\"} | 400 | soak",
-        "/rehearsals | {\"instance\":\"nms\",\"maxOutage\":\"0s\"} | 400 | maxOutage",
-        "/rehearsals | {\"instance\":\"nms\",\"mode\":\"PANIC\"} | 400 | mode",
-        "/rehearsals | {\"instance\":\"other\"} | 404 | other"
-    })
-    void aBadRequestNamesItsFaultAndStartsNothing(String path, String body, int status, String named) throws Exception {
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/upgrade | {} | 400 | archive",
+                "/upgrade | {\"withoutBackup\":true,\"soak\":\"2d\"} | 400 | soak",
+                "/rehearsals | {\"instance\":\"nms\",\"maxOutage\":\"0s\"} | 400 | maxOutage",
+                "/rehearsals | {\"instance\":\"nms\",\"mode\":\"PANIC\"} | 400 | mode",
+                "/rehearsals | {\"instance\":\"other\"} | 404 | other"
+            })
+    void aBadRequestNamesItsFaultAndStartsNothing(
+            String path, String body, int status, String named) throws Exception {
         HttpResponse<String> answer = server.post(path, body);
         assertEquals(status, answer.statusCode(), answer.body());
         assertTrue(answer.body().contains(named), answer.body());

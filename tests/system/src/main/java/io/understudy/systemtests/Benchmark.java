@@ -15,8 +15,8 @@ import java.util.function.Function;
 
 /**
  * Strikes a real cluster again and again and prints how long writes stood still and what was lost,
- * as the table of docs/reference/benchmarks.md. Each fault that moves the instance is followed by a fallback,
- * which counts as one too.
+ * as the table of docs/reference/benchmarks.md. Each fault that moves the instance is followed by a
+ * fallback, which counts as one too.
  */
 public final class Benchmark {
 

@@ -50,53 +50,79 @@ final class CampaignChecker implements AutoCloseable {
             IncreasingWriter.Connector database = site.start().database(Wires.address(node));
             String token = site.hosts().type(node, "cat /var/lib/understudy/token");
             AtomicInteger sessions = new AtomicInteger();
-            repeat(node, Duration.ofMillis(100), () -> watchDatabase(node, database, sessions.incrementAndGet(), seen));
+            repeat(
+                    node,
+                    Duration.ofMillis(100),
+                    () -> watchDatabase(node, database, sessions.incrementAndGet(), seen));
             repeat(node, Duration.ofSeconds(1), () -> readStatus(node, token));
         }
     }
 
     private void repeat(String node, Duration pause, Runnable look) {
-        Thread thread = new Thread(() -> {
-            while (!stopping) {
-                try {
-                    site.lab().place(node).run(look);
-                } catch (RuntimeException booting) {
-                    // A host that boots gets a new network.
-                    System.out.println("cannot look at " + node + ": " + booting);
-                }
-                Await.pass(pause);
-            }
-        }, "check-" + node);
+        Thread thread =
+                new Thread(
+                        () -> {
+                            while (!stopping) {
+                                try {
+                                    site.lab().place(node).run(look);
+                                } catch (RuntimeException booting) {
+                                    // A host that boots gets a new network.
+                                    System.out.println("cannot look at " + node + ": " + booting);
+                                }
+                                Await.pass(pause);
+                            }
+                        },
+                        "check-" + node);
         thread.setDaemon(true);
         threads.add(thread);
         thread.start();
     }
 
-    private void watchDatabase(String node, IncreasingWriter.Connector database, int session, List<Observation> seen) {
+    private void watchDatabase(
+            String node, IncreasingWriter.Connector database, int session, List<Observation> seen) {
         long began = System.nanoTime();
-        try (Connection connection = database.open(); Statement query = connection.createStatement()) {
+        try (Connection connection = database.open();
+                Statement query = connection.createStatement()) {
             while (!stopping) {
                 began = System.nanoTime();
                 try (ResultSet row = query.executeQuery("select not pg_is_in_recovery()")) {
-                    seen.add(new Observation(node, Question.DATABASE, session, began, System.nanoTime(), row.next() && row.getBoolean(1)));
+                    seen.add(
+                            new Observation(
+                                    node,
+                                    Question.DATABASE,
+                                    session,
+                                    began,
+                                    System.nanoTime(),
+                                    row.next() && row.getBoolean(1)));
                 }
                 Await.pass(Duration.ofMillis(50));
             }
         } catch (SQLException down) {
-            seen.add(new Observation(node, Question.DATABASE, session, began, System.nanoTime(), false));
+            seen.add(
+                    new Observation(
+                            node, Question.DATABASE, session, began, System.nanoTime(), false));
         }
     }
 
     private void readStatus(String node, String token) {
         long asked = System.nanoTime();
         try {
-            HttpURLConnection request = (HttpURLConnection) URI.create("http://" + Wires.address(node) + ":8080/api/v1/cluster").toURL().openConnection(Proxy.NO_PROXY);
+            HttpURLConnection request =
+                    (HttpURLConnection)
+                            URI.create("http://" + Wires.address(node) + ":8080/api/v1/cluster")
+                                    .toURL()
+                                    .openConnection(Proxy.NO_PROXY);
             request.setConnectTimeout(1_000);
             request.setReadTimeout(2_000);
             request.setRequestProperty("Authorization", "Bearer " + token);
             request.setRequestProperty("Connection", "close");
             JsonNode status = Json.STRICT.readTree(request.getInputStream());
-            long shift = Math.abs(Duration.between(Instant.now(), OffsetDateTime.parse(status.path("time").asText())).toSeconds());
+            long shift =
+                    Math.abs(
+                            Duration.between(
+                                            Instant.now(),
+                                            OffsetDateTime.parse(status.path("time").asText()))
+                                    .toSeconds());
             clockShift.accumulateAndGet(shift, Math::max);
             if (Set.of("GOOD", "AWAY").contains(status.at("/headline/gravity").asText())) {
                 greens.add(new Green(node, asked, status.at("/headline/situation").asText()));
@@ -115,11 +141,18 @@ final class CampaignChecker implements AutoCloseable {
     List<String> violations(WriteLoad load) {
         List<String> found = new ArrayList<>();
         for (String node : Layout.NODES) {
-            ServingWatch.between(primaries.get(node), primaries.get(Layout.other(node))).stream().limit(1)
+            ServingWatch.between(primaries.get(node), primaries.get(Layout.other(node))).stream()
+                    .limit(1)
                     .forEach(proof -> found.add("two primaries: " + proof));
         }
-        greens.stream().filter(green -> !load.wroteBetween(green.nanos() - LASTING.toNanos(), green.nanos() + TimeUnit.SECONDS.toNanos(2)))
-                .limit(1).forEach(green -> found.add("green during an outage: " + green));
+        greens.stream()
+                .filter(
+                        green ->
+                                !load.wroteBetween(
+                                        green.nanos() - LASTING.toNanos(),
+                                        green.nanos() + TimeUnit.SECONDS.toNanos(2)))
+                .limit(1)
+                .forEach(green -> found.add("green during an outage: " + green));
         return found;
     }
 

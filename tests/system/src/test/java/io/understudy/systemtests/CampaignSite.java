@@ -1,5 +1,7 @@
 package io.understudy.systemtests;
 
+import static io.understudy.systemtests.Layout.WITNESS;
+
 import io.understudy.os.files.DurableFile;
 import io.understudy.systemtests.lab.Lab;
 import java.io.IOException;
@@ -7,19 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import static io.understudy.systemtests.Layout.ALPHA;
-import static io.understudy.systemtests.Layout.BETA;
-import static io.understudy.systemtests.Layout.WITNESS;
-
-
 /** The quick start's pair on booted hosts, each with a wall clock that can be stepped. */
-record CampaignSite(BareHosts hosts, QuickStart start, List<String> members) implements AutoCloseable {
+record CampaignSite(BareHosts hosts, QuickStart start, List<String> members)
+        implements AutoCloseable {
 
-    private static final String ARCHITECTURE = System.getProperty("os.arch").replace("amd64", "x86_64");
+    private static final String ARCHITECTURE =
+            System.getProperty("os.arch").replace("amd64", "x86_64");
     private static final String OFFSET = "/etc/clock-offset";
 
     /** The hosts share the kernel's clock, so libfaketime shifts it for the members' processes. */
-    private static final String FAKE_CLOCK = """
+    private static final String FAKE_CLOCK =
+            """
             echo +0 > %1$s
             for unit in understudy-node understudy-witness; do
                 mkdir -p /etc/systemd/system/$unit.service.d
@@ -31,7 +31,8 @@ record CampaignSite(BareHosts hosts, QuickStart start, List<String> members) imp
             END
             done
             systemctl daemon-reload
-            """.formatted(OFFSET);
+            """
+                    .formatted(OFFSET);
 
     /** What a node's host uses. */
     record Usage(long memoryMegabytes, long descriptors, long diskMegabytes) {}
@@ -56,7 +57,9 @@ record CampaignSite(BareHosts hosts, QuickStart start, List<String> members) imp
     }
 
     private static void fakeClock(BareHosts hosts, String host) throws IOException {
-        Files.copy(Path.of("/usr/lib", ARCHITECTURE + "-linux-gnu", "faketime/libfaketimeMT.so.1"), hosts.server(host).root().resolve("usr/lib/libfaketime.so"));
+        Files.copy(
+                Path.of("/usr/lib", ARCHITECTURE + "-linux-gnu", "faketime/libfaketimeMT.so.1"),
+                hosts.server(host).root().resolve("usr/lib/libfaketime.so"));
         hosts.type(host, FAKE_CLOCK);
     }
 
@@ -82,11 +85,17 @@ record CampaignSite(BareHosts hosts, QuickStart start, List<String> members) imp
     }
 
     Usage usage(String node) {
-        long[] figures = hosts.type(node, """
+        long[] figures =
+                hosts.type(
+                                node,
+                                """
                         ps -e -o rss= | awk '{ sum += $1 } END { print int(sum / 1024) }'
                         ls -d /proc/[0-9]*/fd/* 2> /dev/null | wc -l
                         df -m --output=used /var/lib/understudy | tail -n 1
-                        """).lines().mapToLong(line -> Long.parseLong(line.strip())).toArray();
+                        """)
+                        .lines()
+                        .mapToLong(line -> Long.parseLong(line.strip()))
+                        .toArray();
         return new Usage(figures[0], figures[1], figures[2]);
     }
 

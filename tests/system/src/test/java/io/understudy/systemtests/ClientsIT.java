@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The ways of docs/operate/client-connections.md with the real clients: libpq's psql, and JDBC through HAProxy. */
+/**
+ * The ways of docs/operate/client-connections.md with the real clients: libpq's psql, and JDBC
+ * through HAProxy.
+ */
 @Tag("system")
 @Order(8)
 @ExtendWith(ClusterExtension.class)

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** docs/operate/containers.md on two servers with the real engines, and then its checks and its lease. */
+/**
+ * docs/operate/containers.md on two servers with the real engines, and then its checks and its
+ * lease.
+ */
 @Tag("system")
 @Tag("slow")
 @Order(16)

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Seeded random faults on packaged hosts, under writes and logins; see docs/internals/testing.md.
- * A run continues after the last fault in its journal.
+ * Seeded random faults on packaged hosts, under writes and logins; see docs/internals/testing.md. A
+ * run continues after the last fault in its journal.
  */
 @Tag("system")
 @Tag("slow")
@@ -47,7 +47,8 @@ class FaultCampaignIT {
     /** For each of the two kinds of cluster. */
     private static final int FAULTS = Integer.getInteger("understudy.faults", 500);
 
-    private static final Duration TIME = Duration.ofMinutes(Long.getLong("understudy.minutes", 24 * 60));
+    private static final Duration TIME =
+            Duration.ofMinutes(Long.getLong("understudy.minutes", 24 * 60));
     private static final int WITH_OVERLAP_PERCENT = 30;
     private static final int FOR_GROWTH = 20;
 
@@ -66,25 +67,58 @@ class FaultCampaignIT {
 
     private void campaign(String name, boolean witness) throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
-        Path journal = Files.createDirectories(Path.of(System.getProperty("understudy.journal", "target/campaign"))).resolve(name + "-" + SEED + ".tsv");
+        Path journal =
+                Files.createDirectories(
+                                Path.of(
+                                        System.getProperty(
+                                                "understudy.journal", "target/campaign")))
+                        .resolve(name + "-" + SEED + ".tsv");
         int done = Files.exists(journal) ? Files.readAllLines(journal).size() : 0;
-        assertTrue(done < FAULTS, "all faults are in " + journal + "; delete it, or choose another seed");
+        assertTrue(
+                done < FAULTS,
+                "all faults are in " + journal + "; delete it, or choose another seed");
         try (CampaignSite site = CampaignSite.install(witness)) {
             long end = System.nanoTime() + TIME.toNanos();
             List<Usage> usages = new ArrayList<>();
             for (int number = done + 1; number <= FAULTS && System.nanoTime() - end < 0; number++) {
                 // Neighbouring seeds give Random nearly the same first values.
-                Random random = new Random(new SplittableRandom(SEED * 1_000_003 + 2L * number + (witness ? 1 : 0)).nextLong());
+                Random random =
+                        new Random(
+                                new SplittableRandom(
+                                                SEED * 1_000_003 + 2L * number + (witness ? 1 : 0))
+                                        .nextLong());
                 String active = site.start().awaitRedundancy();
                 List<Hit> hits = choose(site, active, random);
-                String what = number + "\tactive " + active + "\t" + hits.stream().map(hit -> hit.fault() + " " + hit.host() + " " + hit.seconds() + "s").collect(Collectors.joining(", "));
+                String what =
+                        number
+                                + "\tactive "
+                                + active
+                                + "\t"
+                                + hits.stream()
+                                        .map(
+                                                hit ->
+                                                        hit.fault()
+                                                                + " "
+                                                                + hit.host()
+                                                                + " "
+                                                                + hit.seconds()
+                                                                + "s")
+                                        .collect(Collectors.joining(", "));
                 System.out.println(what);
                 String outcome = trial(site, hits, random, what);
                 Usage alpha = site.usage(ALPHA);
                 Usage beta = site.usage(BETA);
-                Usage both = new Usage(alpha.memoryMegabytes() + beta.memoryMegabytes(), alpha.descriptors() + beta.descriptors(), alpha.diskMegabytes() + beta.diskMegabytes());
+                Usage both =
+                        new Usage(
+                                alpha.memoryMegabytes() + beta.memoryMegabytes(),
+                                alpha.descriptors() + beta.descriptors(),
+                                alpha.diskMegabytes() + beta.diskMegabytes());
                 usages.add(both);
-                Files.writeString(journal, what + "\t" + outcome + "\t" + both + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                Files.writeString(
+                        journal,
+                        what + "\t" + outcome + "\t" + both + "\n",
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
             }
             assertNoGrowth("memory", usages, Usage::memoryMegabytes);
             assertNoGrowth("descriptors", usages, Usage::descriptors);
@@ -94,7 +128,14 @@ class FaultCampaignIT {
 
     /** Chooses by role, so that a resumed run meets the same faults. Two faults hit two hosts. */
     private static List<Hit> choose(CampaignSite site, String active, Random random) {
-        List<String> hosts = new ArrayList<>(List.of(active, active, active, Layout.other(active), Layout.other(active)));
+        List<String> hosts =
+                new ArrayList<>(
+                        List.of(
+                                active,
+                                active,
+                                active,
+                                Layout.other(active),
+                                Layout.other(active)));
         boolean witness = site.members().contains(WITNESS);
         if (witness) {
             hosts.add(WITNESS);
@@ -103,14 +144,27 @@ class FaultCampaignIT {
         for (int left = random.nextInt(100) < WITH_OVERLAP_PERCENT ? 2 : 1; left > 0; left--) {
             String host = hosts.get(random.nextInt(hosts.size()));
             hosts.removeIf(host::equals);
-            List<CampaignFault> faults = Stream.of(CampaignFault.values())
-                    .filter(fault -> host.equals(WITNESS) ? fault.appliesToWitness() : witness || fault != CampaignFault.SEPARATE_NODES).toList();
-            hits.add(new Hit(faults.get(random.nextInt(faults.size())), host, List.of(1, 3, 6, 12, 25).get(random.nextInt(5))));
+            List<CampaignFault> faults =
+                    Stream.of(CampaignFault.values())
+                            .filter(
+                                    fault ->
+                                            host.equals(WITNESS)
+                                                    ? fault.appliesToWitness()
+                                                    : witness
+                                                            || fault
+                                                                    != CampaignFault.SEPARATE_NODES)
+                            .toList();
+            hits.add(
+                    new Hit(
+                            faults.get(random.nextInt(faults.size())),
+                            host,
+                            List.of(1, 3, 6, 12, 25).get(random.nextInt(5))));
         }
         return hits;
     }
 
-    private static String trial(CampaignSite site, List<Hit> hits, Random random, String what) throws IOException {
+    private static String trial(CampaignSite site, List<Hit> hits, Random random, String what)
+            throws IOException {
         RadiusLogins logins = RadiusLogins.start(site.start().pair());
         CampaignChecker checker;
         String outcome;
@@ -131,28 +185,38 @@ class FaultCampaignIT {
                 load.assertNothingLost();
             }
             assertEquals(List.of(), checker.violations(load), what);
-            if (hits.size() == 1 && hits.get(0).fault() == CampaignFault.CLOCK_STEP && !hits.get(0).host().equals(WITNESS) && hits.get(0).seconds() > 3) {
+            if (hits.size() == 1
+                    && hits.get(0).fault() == CampaignFault.CLOCK_STEP
+                    && !hits.get(0).host().equals(WITNESS)
+                    && hits.get(0).seconds() > 3) {
                 assertTrue(checker.clockShift() > 60, "the node has not seen the clock step");
             }
             outcome = "no write for " + load.outageSince(began).toMillis() + " ms";
         }
         truncate(site);
-        return outcome + "\t" + logins.stop().stream().filter(login -> !login.startsWith("accepted ")).count() + " failed logins";
+        return outcome
+                + "\t"
+                + logins.stop().stream().filter(login -> !login.startsWith("accepted ")).count()
+                + " failed logins";
     }
 
     /** Each trial's writer starts at 1, and the disks must not grow by the test's own rows. */
     private static void truncate(CampaignSite site) throws IOException {
         IncreasingWriter.Connector database = site.start().database(Lab.VIRTUAL_4);
-        site.lab().asClient(() -> {
-            try (Connection connection = database.open(); Statement statement = connection.createStatement()) {
-                connection.setNetworkTimeout(Runnable::run, 30_000);
-                return statement.execute("TRUNCATE writes");
-            }
-        });
+        site.lab()
+                .asClient(
+                        () -> {
+                            try (Connection connection = database.open();
+                                    Statement statement = connection.createStatement()) {
+                                connection.setNetworkTimeout(Runnable::run, 30_000);
+                                return statement.execute("TRUNCATE writes");
+                            }
+                        });
     }
 
     /** Compares the medians of the run's second and last quarter; in the first, caches fill. */
-    private static void assertNoGrowth(String what, List<Usage> usages, ToLongFunction<Usage> figure) {
+    private static void assertNoGrowth(
+            String what, List<Usage> usages, ToLongFunction<Usage> figure) {
         if (usages.size() >= FOR_GROWTH) {
             int quarter = usages.size() / 4;
             long early = median(usages.subList(quarter, 2 * quarter), figure);
@@ -172,8 +236,13 @@ class FaultCampaignIT {
             // Commits that wait neither for the standby nor for the disk.
             String shell = "understudy db shell radius -c ";
             site.hosts().type(ALPHA, shell + "'ALTER ROLE radius SET synchronous_commit = off'");
-            List<Hit> powerLoss = List.of(new Hit(CampaignFault.POWER_LOSS, site.start().awaitRedundancy(), 3));
-            String lost = assertThrows(AssertionError.class, () -> trial(site, powerLoss, new Random(SEED), "planted")).getMessage();
+            List<Hit> powerLoss =
+                    List.of(new Hit(CampaignFault.POWER_LOSS, site.start().awaitRedundancy(), 3));
+            String lost =
+                    assertThrows(
+                                    AssertionError.class,
+                                    () -> trial(site, powerLoss, new Random(SEED), "planted"))
+                            .getMessage();
             assertTrue(lost.contains("acknowledged rows are lost"), lost);
 
             // A standby that is promoted without the lease.
@@ -183,11 +252,17 @@ class FaultCampaignIT {
                 try (checker) {
                     Await.pass(Duration.ofSeconds(2));
                     String server = site.start().process(standby, "bin/postgres -D");
-                    site.hosts().type(standby, "touch /proc/%1$s/cwd/promote; kill -USR1 %1$s".formatted(server));
+                    site.hosts()
+                            .type(
+                                    standby,
+                                    "touch /proc/%1$s/cwd/promote; kill -USR1 %1$s"
+                                            .formatted(server));
                     Await.pass(Duration.ofSeconds(5));
                 }
                 List<String> violations = checker.violations(load);
-                assertTrue(violations.stream().anyMatch(one -> one.startsWith("two primaries")), violations::toString);
+                assertTrue(
+                        violations.stream().anyMatch(one -> one.startsWith("two primaries")),
+                        violations::toString);
             }
         }
     }

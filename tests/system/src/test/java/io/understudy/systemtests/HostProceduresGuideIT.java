@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The procedures of docs/operate/replace-node.md, typed word for word on the pair of the quick start. */
+/**
+ * The procedures of docs/operate/replace-node.md, typed word for word on the pair of the quick
+ * start.
+ */
 @Tag("system")
 @Tag("slow")
 @Order(16)

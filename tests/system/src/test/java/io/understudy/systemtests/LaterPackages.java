@@ -11,7 +11,8 @@ import java.util.List;
 /** Makes the packages of later builds from the current ones, whole or with a fault. */
 record LaterPackages(Path directory) {
 
-    private static final String REPACK = """
+    private static final String REPACK =
+            """
             cd "$0/usr/lib/understudy"
             cut -c67- SHA256SUMS | xargs -d '\\n' sha256sum > ../sums
             mv ../sums SHA256SUMS
@@ -37,12 +38,23 @@ record LaterPackages(Path directory) {
         for (Path current : BuiltPackages.debs()) {
             String name = current.getFileName().toString().split("_", 2)[0];
             // In memory, because the hosts' disks share this machine's.
-            Path tree = Files.createTempDirectory(Path.of("/dev/shm"), "understudy-package-").resolve("tree");
+            Path tree =
+                    Files.createTempDirectory(Path.of("/dev/shm"), "understudy-package-")
+                            .resolve("tree");
             made.add(directory.resolve(name + "_later.deb"));
             try {
-                BuiltPackages.succeed("dpkg-deb", "--raw-extract", current.toString(), tree.toString());
-                damage(tree.resolve("usr/lib/understudy"), name.equals("understudy") ? defect : Defect.NONE);
-                BuiltPackages.succeed("sh", "-ec", REPACK, tree.toString(), version, made.get(made.size() - 1).toString());
+                BuiltPackages.succeed(
+                        "dpkg-deb", "--raw-extract", current.toString(), tree.toString());
+                damage(
+                        tree.resolve("usr/lib/understudy"),
+                        name.equals("understudy") ? defect : Defect.NONE);
+                BuiltPackages.succeed(
+                        "sh",
+                        "-ec",
+                        REPACK,
+                        tree.toString(),
+                        version,
+                        made.get(made.size() - 1).toString());
             } finally {
                 ClusterFiles.delete(tree.getParent());
             }
@@ -54,7 +66,8 @@ record LaterPackages(Path directory) {
         if (defect == Defect.NO_APPLICATION) {
             Files.writeString(home.resolve("understudy.war"), "no archive");
         } else if (defect == Defect.NO_RADIUS) {
-            try (FileSystem jar = FileSystems.newFileSystem(home.resolve("lib/cli/understudy-aaa.jar"))) {
+            try (FileSystem jar =
+                    FileSystems.newFileSystem(home.resolve("lib/cli/understudy-aaa.jar"))) {
                 Files.delete(jar.getPath("io/understudy/aaa/server/RadiusHealth.class"));
             }
         }

@@ -56,11 +56,22 @@ class PackageFormatsIT {
     @Test
     @Tag("slow")
     void theNodePackageNamesAMaintainedRuntimeAndHasEveryLicenceText() throws Exception {
-        String notices = BuiltPackages.succeed("sh", "-c", "dpkg-deb --fsys-tarfile \"$0\" | tar -xO ./usr/lib/understudy/THIRD-PARTY-NOTICES.txt", BuiltPackages.debs().get(0).toString());
-        for (String component : List.of("\nPayara Micro 7.", "\nOpenJDK runtime", "\nopenssl 3.", "\norg.mariadb.jdbc:")) {
+        String notices =
+                BuiltPackages.succeed(
+                        "sh",
+                        "-c",
+                        "dpkg-deb --fsys-tarfile \"$0\" | tar -xO ./usr/lib/understudy/THIRD-PARTY-NOTICES.txt",
+                        BuiltPackages.debs().get(0).toString());
+        for (String component :
+                List.of(
+                        "\nPayara Micro 7.",
+                        "\nOpenJDK runtime",
+                        "\nopenssl 3.",
+                        "\norg.mariadb.jdbc:")) {
             assertTrue(notices.contains(component), component);
         }
-        for (String absent : List.of("\nPayara Micro 6.", "\nOpenSSL 1.1.1", "Texts: see the source")) {
+        for (String absent :
+                List.of("\nPayara Micro 6.", "\nOpenSSL 1.1.1", "Texts: see the source")) {
             assertFalse(notices.contains(absent), absent);
         }
     }

@@ -132,7 +132,8 @@ class PackageUpgradeIT {
     private void upgradeByTheManual(List<Path> packages) throws IOException {
         Layout.MEMBERS.forEach(host -> hosts.download(host, packages));
         pair.follow(
-                "install/upgrade.md", "Upgrade by hand",
+                "install/upgrade.md",
+                "Upgrade by hand",
                 (host, lines) -> {
                     if (lines.startsWith("apt ")) {
                         installWithoutRestart(host, lines);

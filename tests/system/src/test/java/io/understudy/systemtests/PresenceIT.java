@@ -444,7 +444,9 @@ class PresenceIT {
         Duration least = Duration.ofSeconds(15);
         cluster.apply(
                 command("config", "show")
-                        .replaceFirst("( +)start-limit:", "$1relogin-least: 15s\n$1relogin-most: 16s\n$0"));
+                        .replaceFirst(
+                                "( +)start-limit:",
+                                "$1relogin-least: 15s\n$1relogin-most: 16s\n$0"));
         Await.pass(Duration.ofSeconds(2));
         ScriptedClient dual = member("dual", "dual");
         ScriptedClient single = member("single", "single");

@@ -80,17 +80,26 @@ final class QuickStart {
 
     /** Returns how to connect to the RADIUS database at an address. */
     IncreasingWriter.Connector database(String address) {
-        String password = hosts.type(Layout.ALPHA, "cat /var/lib/understudy/databases/radius/radius/password");
+        String password =
+                hosts.type(
+                        Layout.ALPHA, "cat /var/lib/understudy/databases/radius/radius/password");
         return () -> DriverManager.getConnection(DATABASE.formatted(address), "radius", password);
     }
 
     /** Returns the number of a node's process whose command line has these words. */
     String process(String node, String words) {
-        return hosts.type(node, "ps -eww -o pid,args").lines().map(String::strip).filter(line -> line.contains(words))
-                .map(line -> line.split(" ", 2)[0]).findFirst().orElseThrow(() -> new AssertionError(node + " does not run " + words));
+        return hosts.type(node, "ps -eww -o pid,args")
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.contains(words))
+                .map(line -> line.split(" ", 2)[0])
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(node + " does not run " + words));
     }
 
-    /** Waits until alpha is active with a ready standby. A busy machine may have caused a failover. */
+    /**
+     * Waits until alpha is active with a ready standby. A busy machine may have caused a failover.
+     */
     void bringHome() {
         if (!awaitRedundancy().equals(Layout.ALPHA)) {
             hosts.type(Layout.ALPHA, "understudy failback radius --wait 60s");
@@ -104,7 +113,10 @@ final class QuickStart {
         hosts.download(Layout.WITNESS, packages);
         hosts.type(Layout.WITNESS, "apt install -y /tmp/understudy-witness_*.deb");
         hosts.type(Layout.ALPHA, "rm shown");
-        CompletableFuture<Void> added = hosts.beginSetup(Layout.ALPHA, "understudy witness add witness@" + Wires.address(Layout.WITNESS));
+        CompletableFuture<Void> added =
+                hosts.beginSetup(
+                        Layout.ALPHA,
+                        "understudy witness add witness@" + Wires.address(Layout.WITNESS));
         pair.awaitOutput(Layout.ALPHA, "cat shown", "understudy join ");
         hosts.type(Layout.WITNESS, hosts.type(Layout.ALPHA, "grep -o 'understudy join .*' shown"));
         added.join();

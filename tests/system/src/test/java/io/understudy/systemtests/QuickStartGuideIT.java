@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * docs/install/quick-start.md, typed word for word on two booted hosts. Under write load,
- * the pair then loses the power of its active host, and is restored from a backup on new hosts.
+ * docs/install/quick-start.md, typed word for word on two booted hosts. Under write load, the pair
+ * then loses the power of its active host, and is restored from a backup on new hosts.
  */
 @Tag("system")
 @Order(16)

@@ -2,7 +2,6 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
-import static io.understudy.systemtests.Layout.WITNESS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -56,12 +55,16 @@ class RehearsalGuideIT {
     @AfterEach
     void alphaServesAndNoTableIsLeft() {
         assertEquals(ALPHA, site.awaitRedundancy());
-        site.pair().awaitOutput(ALPHA, "understudy rehearse run radius --dry-run", "can be rehearsed");
-        assertFalse(hosts.type(ALPHA, "understudy db shell radius -c 'SELECT tablename FROM pg_tables'").contains("rehearsal"));
+        site.pair()
+                .awaitOutput(ALPHA, "understudy rehearse run radius --dry-run", "can be rehearsed");
+        assertFalse(
+                hosts.type(ALPHA, "understudy db shell radius -c 'SELECT tablename FROM pg_tables'")
+                        .contains("rehearsal"));
     }
 
     private static JsonNode newest() throws IOException {
-        return new JsonMapper().readTree(hosts.type(BETA, "understudy rehearse report radius --json"));
+        return new JsonMapper()
+                .readTree(hosts.type(BETA, "understudy rehearse report radius --json"));
     }
 
     @Test
@@ -72,15 +75,20 @@ class RehearsalGuideIT {
         }
         JsonNode report = newest();
         assertEquals("PASSED", report.path("verdict").asText());
-        assertEquals(List.of("REQUEST", "WRITE"), report.at("/result/services").findValuesAsText("probe"));
+        assertEquals(
+                List.of("REQUEST", "WRITE"),
+                report.at("/result/services").findValuesAsText("probe"));
         assertEquals(List.of(BETA, ALPHA), report.at("/result/moves").findValuesAsText("to"));
         assertEquals("[\"radius\"]", report.at("/result/compared").toString());
         JsonNode writes = report.at("/result/services/1");
-        assertTrue(writes.path("unanswered").asLong() > 0 && writes.path("answered").asLong() > 0, writes::toString);
+        assertTrue(
+                writes.path("unanswered").asLong() > 0 && writes.path("answered").asLong() > 0,
+                writes::toString);
         assertEquals("0", writes.path("missingWrites").asText());
         String html = hosts.type(ALPHA, "cat rehearsal.html");
         assertTrue(html.contains("<h1>Failover rehearsal of radius: passed</h1>"), html);
-        Files.writeString(BuiltPackages.checkout().resolve("tests/system/target/rehearsal.html"), html);
+        Files.writeString(
+                BuiltPackages.checkout().resolve("tests/system/target/rehearsal.html"), html);
         site.pair().awaitOutput(BETA, "understudy events --json", "REHEARSAL_PASSED");
     }
 

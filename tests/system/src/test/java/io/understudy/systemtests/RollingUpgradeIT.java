@@ -47,7 +47,8 @@ class RollingUpgradeIT {
 
                 site.pair()
                         .follow(
-                                "install/upgrade.md", "Upgrade by hand",
+                                "install/upgrade.md",
+                                "Upgrade by hand",
                                 (host, lines) -> {
                                     if (Layout.NODES.contains(host)) {
                                         site.awaitRedundancy();

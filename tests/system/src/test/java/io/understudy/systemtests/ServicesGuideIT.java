@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The way by properties file in docs/services/README.md, typed word for word. It replaces the group. */
+/**
+ * The way by properties file in docs/services/README.md, typed word for word. It replaces the
+ * group.
+ */
 @Tag("system")
 @Tag("slow")
 @Order(204)

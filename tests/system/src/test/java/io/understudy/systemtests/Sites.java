@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 
-/** Hosts at three sites with a BIRD router and a BIND name server, set up by docs/install/subnets.md. */
+/**
+ * Hosts at three sites with a BIRD router and a BIND name server, set up by
+ * docs/install/subnets.md.
+ */
 final class Sites implements AutoCloseable {
 
     static final String PAGE = "install/subnets.md";

@@ -20,8 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Types docs/install/subnets.md word for word at three sites that are 80 ms apart and lose 1 %, with BIRD,
- * FRR and BIND. Then breaks each of them, and cuts a site off and a host's power under write load.
+ * Types docs/install/subnets.md word for word at three sites that are 80 ms apart and lose 1 %,
+ * with BIRD, FRR and BIND. Then breaks each of them, and cuts a site off and a host's power under
+ * write load.
  */
 @Tag("system")
 @Tag("slow")

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Types docs/install/cluster.md word for word on two fresh hosts, and cuts the power where it says. */
+/**
+ * Types docs/install/cluster.md word for word on two fresh hosts, and cuts the power where it says.
+ */
 @Tag("system")
 @Order(16)
 @Tag("slow")

@@ -49,7 +49,11 @@ class UpgradeCommandIT {
     static void install() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         // The hosts see the checkout.
-        later = new LaterPackages(Files.createDirectories(BuiltPackages.checkout().resolve("tests/system/target/later-builds")));
+        later =
+                new LaterPackages(
+                        Files.createDirectories(
+                                BuiltPackages.checkout()
+                                        .resolve("tests/system/target/later-builds")));
         hosts = BareHosts.bootTwoServers();
         site = QuickStart.follow(hosts);
         load = site.startWriting();
@@ -83,7 +87,9 @@ class UpgradeCommandIT {
     @Order(1)
     void anUpgradeOutlivesItsCommandAndItsCoordinatorAndCanBeUndone() throws Exception {
         String first = running(ALPHA);
-        assertTrue(running(ALPHA, "-e -o args").contains("/lib/server-7/"), "the maintained app server runs");
+        assertTrue(
+                running(ALPHA, "-e -o args").contains("/lib/server-7/"),
+                "the maintained app server runs");
         assertFails("understudy upgrade plan", "install the new one on every host");
         List<Path> packages = later.make("1.0.1+1", Defect.NONE);
         Layout.NODES.forEach(node -> hosts.download(node, packages));
@@ -92,19 +98,30 @@ class UpgradeCommandIT {
         assertFails("understudy upgrade plan", "beta has the package 1.0.1+1 installed");
         hosts.type(ALPHA, "echo 'a long passphrase for the backup' > passphrase");
 
-        BareHosts.follow(hosts.section(PAGE, "Upgrade with one command"), (host, lines) -> {
-            if (lines.contains("understudy upgrade")) {
-                site.bringHome();
-                hosts.type(host, lines.strip() + " --soak 20s > upgrading 2>&1 &\necho $! > upgrading.pid");
-            } else if (!host.equals(WITNESS)) {
-                hosts.type(host, lines);
-            }
-        });
-        Await.until("beta serves", LIMIT, () -> hosts.type(ALPHA, "cat upgrading"), () -> {
-            Await.pass(Duration.ofSeconds(1));
-            return hosts.type(ALPHA, "cat upgrading").contains("beta is serving");
-        });
-        hosts.type(ALPHA, "kill -9 $(cat upgrading.pid) " + site.process(ALPHA, QuickStart.APP_SERVER));
+        BareHosts.follow(
+                hosts.section(PAGE, "Upgrade with one command"),
+                (host, lines) -> {
+                    if (lines.contains("understudy upgrade")) {
+                        site.bringHome();
+                        hosts.type(
+                                host,
+                                lines.strip()
+                                        + " --soak 20s > upgrading 2>&1 &\necho $! > upgrading.pid");
+                    } else if (!host.equals(WITNESS)) {
+                        hosts.type(host, lines);
+                    }
+                });
+        Await.until(
+                "beta serves",
+                LIMIT,
+                () -> hosts.type(ALPHA, "cat upgrading"),
+                () -> {
+                    Await.pass(Duration.ofSeconds(1));
+                    return hosts.type(ALPHA, "cat upgrading").contains("beta is serving");
+                });
+        hosts.type(
+                ALPHA,
+                "kill -9 $(cat upgrading.pid) " + site.process(ALPHA, QuickStart.APP_SERVER));
         assertTrue(succeed(BETA, "understudy upgrade pause").contains("is paused at step"));
         site.pair().awaitOutput(BETA, "understudy alarms", "UPGRADE_PAUSED|is paused");
         assertTrue(succeed(BETA, "understudy upgrade resume").contains("to 1.0.1+1 is done"));
@@ -127,7 +144,9 @@ class UpgradeCommandIT {
     @Test
     @Order(3)
     void aBuildThatDoesNotServeIsRolledBack() throws Exception {
-        assertRolledBack(later.make("1.0.1+3", Defect.NO_RADIUS), "Service radius of radius is not running on beta");
+        assertRolledBack(
+                later.make("1.0.1+3", Defect.NO_RADIUS),
+                "Service radius of radius is not running on beta");
     }
 
     @Test
@@ -137,7 +156,9 @@ class UpgradeCommandIT {
         succeed(ALPHA, UPGRADE);
         for (String member : Layout.MEMBERS) {
             assertTrue(running(member).startsWith("1.0.1+4-"), member);
-            hosts.type(member, "cd /var/cache/understudy; test ! -e pinned -a ! -e trial; test $(ls -d 1.* | wc -l) = 2");
+            hosts.type(
+                    member,
+                    "cd /var/cache/understudy; test ! -e pinned -a ! -e trial; test $(ls -d 1.* | wc -l) = 2");
         }
     }
 
@@ -151,7 +172,11 @@ class UpgradeCommandIT {
     private static void install(List<Path> packages) {
         for (String member : Layout.MEMBERS) {
             hosts.download(member, packages);
-            hosts.type(member, "apt install -y /tmp/understudy" + (member.equals(WITNESS) ? "-witness" : "") + "_*.deb");
+            hosts.type(
+                    member,
+                    "apt install -y /tmp/understudy"
+                            + (member.equals(WITNESS) ? "-witness" : "")
+                            + "_*.deb");
         }
         site.bringHome();
     }
@@ -171,7 +196,8 @@ class UpgradeCommandIT {
     /** Returns the build of a member's launcher. */
     private static String running(String member) {
         String unit = member.equals(WITNESS) ? "understudy-witness" : "understudy-node";
-        return running(member, "-o args -p " + hosts.at(member).property(unit, "MainPID")).replaceFirst("(?s).*-Dunderstudy.home=/var/cache/understudy/(\\S+).*", "$1");
+        return running(member, "-o args -p " + hosts.at(member).property(unit, "MainPID"))
+                .replaceFirst("(?s).*-Dunderstudy.home=/var/cache/understudy/(\\S+).*", "$1");
     }
 
     private static String running(String member, String options) {

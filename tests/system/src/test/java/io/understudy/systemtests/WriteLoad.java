@@ -41,7 +41,8 @@ final class WriteLoad implements AutoCloseable {
 
     /** Returns whether a write was acknowledged between two times. */
     boolean wroteBetween(long fromNanos, long untilNanos) {
-        return writer.acknowledged().stream().anyMatch(write -> write.nanos() - fromNanos > 0 && write.nanos() - untilNanos < 0);
+        return writer.acknowledged().stream()
+                .anyMatch(write -> write.nanos() - fromNanos > 0 && write.nanos() - untilNanos < 0);
     }
 
     /** Returns the longest time without an acknowledged write since {@code nanos}. */

@@ -74,14 +74,21 @@ class ReleaseCopyTest {
     void aBuildOnTrialGivesWayAfterThreeStartsUntilThePreviousIsInstalledAgain() throws Exception {
         String start = "home/bin/understudy node --config x 2> /dev/null";
         shell(start);
-        ReleaseCache cache = new ReleaseCache(directory.resolve("home"), directory.resolve("cache").resolve(shell("cat home/BUILD").strip()));
+        ReleaseCache cache =
+                new ReleaseCache(
+                        directory.resolve("home"),
+                        directory.resolve("cache").resolve(shell("cat home/BUILD").strip()));
         shell(INSTALL.formatted(2));
         cache.select(cache.installed(), Optional.of("u1"));
 
-        assertEquals("release 2\nrelease 2\nrelease 2\nrelease 1\nrelease 1\n", shell((start + "\n").repeat(5)));
+        assertEquals(
+                "release 2\nrelease 2\nrelease 2\nrelease 1\nrelease 1\n",
+                shell((start + "\n").repeat(5)));
         assertEquals(Optional.of("u1"), cache.failedUpgrade());
         assertEquals("release 1\n", shell("home/bin/understudy status"));
-        assertEquals("release 2\n", shell("UNDERSTUDY_BUILD=$(cat home/BUILD) home/bin/understudy status"));
+        assertEquals(
+                "release 2\n",
+                shell("UNDERSTUDY_BUILD=$(cat home/BUILD) home/bin/understudy status"));
         assertTrue(cache.isPinned());
 
         shell(INSTALL.formatted(1) + "home/libexec/copy-release");
@@ -90,8 +97,10 @@ class ReleaseCopyTest {
 
     @ParameterizedTest
     @CsvSource({"17, '', bundled", "17, --server /opt/payara6, release 1", "21, '', release 1"})
-    void theBundledJavaReplacesOnlyAnOldOne(int version, String option, String output) throws Exception {
-        shell("""
+    void theBundledJavaReplacesOnlyAnOldOne(int version, String option, String output)
+            throws Exception {
+        shell(
+                """
                 echo 'JAVA_VERSION="%d"' > java/release
                 cd home
                 mkdir -p runtime/bin
@@ -99,7 +108,8 @@ class ReleaseCopyTest {
                 printf '#!/bin/sh\\necho bundled' > runtime/bin/java
                 chmod +x runtime/bin/java
                 rm BUILD
-                """.formatted(version));
+                """
+                        .formatted(version));
         assertEquals(output + "\n", shell("home/bin/understudy node --config x " + option));
     }
 

@@ -138,8 +138,8 @@ class AlertSettingsFileTest {
     }
 
     /**
-     * The tables of docs/operate/alerts.md are those by which settings are read. To write them anew: run
-     * this test with {@code -Dunderstudy.rewrite=true}.
+     * The tables of docs/operate/alerts.md are those by which settings are read. To write them
+     * anew: run this test with {@code -Dunderstudy.rewrite=true}.
      */
     @Test
     void thePageListsEveryKeyAsItIsRead() throws IOException {

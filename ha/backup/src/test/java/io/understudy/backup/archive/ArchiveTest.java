@@ -83,8 +83,8 @@ class ArchiveTest {
     }
 
     /**
-     * Follows docs/operate/cluster-backup.md with the JDK and zstd alone, so the format cannot drift from
-     * it.
+     * Follows docs/operate/cluster-backup.md with the JDK and zstd alone, so the format cannot
+     * drift from it.
      */
     @Test
     void theDocumentedFormatDecryptsAnArchive() throws Exception {

@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * Which rule is behind an obstacle: R1 to R24 as {@code core.recovery.Rules} numbers them, L2 and
- * L4 of the laws in docs/internals/architecture.md, ONE_VOTE of the leases, or the timer or setting of the
- * group. The texts are {@code rule.CODE}.
+ * L4 of the laws in docs/internals/architecture.md, ONE_VOTE of the leases, or the timer or setting
+ * of the group. The texts are {@code rule.CODE}.
  */
 public final class Stops {
 

@@ -2,7 +2,10 @@ package io.understudy.core.move;
 
 import java.util.Locale;
 
-/** The parts of a move, in the order in which they mostly end. docs/reference/failover-phases.md has them. */
+/**
+ * The parts of a move, in the order in which they mostly end. docs/reference/failover-phases.md has
+ * them.
+ */
 public enum MovePhase {
     DETECT(
             "from the old holder's last heartbeat until it is suspected or confirmed offline; absent after a graceful handover"),

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The policy to go on without a majority (docs/internals/decisions/0024). While a voter is missing, the
- * holder is on record as the only one that counts; a holder that knows itself so recorded, on a
+ * The policy to go on without a majority (docs/internals/decisions/0024). While a voter is missing,
+ * the holder is on record as the only one that counts; a holder that knows itself so recorded, on a
  * majority of disks and in its own epoch, may serve on beyond its lease: whoever wants to serve
  * instead has to ask a majority, and learns there that it may not.
  */

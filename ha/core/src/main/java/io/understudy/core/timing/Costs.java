@@ -3,8 +3,8 @@ package io.understudy.core.timing;
 import java.time.Duration;
 
 /**
- * What the platform takes for a step that no timer decides: measured, not chosen. docs/internals/outage-model.md
- * says where each number comes from.
+ * What the platform takes for a step that no timer decides: measured, not chosen.
+ * docs/internals/outage-model.md says where each number comes from.
  *
  * @param question asking a peer's host whether the process is gone, with the answer
  * @param kill the guard ends every process of an instance

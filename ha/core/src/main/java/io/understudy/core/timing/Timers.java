@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Every interval and limit that decides how fast and how calmly a group reacts. docs/reference/timers.md
- * derives the defaults and the outage that follows from them.
+ * Every interval and limit that decides how fast and how calmly a group reacts.
+ * docs/reference/timers.md derives the defaults and the outage that follows from them.
  *
  * @param heartbeatInterval how often each member sends a heartbeat
  * @param heartbeatSilence without a heartbeat for this long a peer counts as silent
@@ -92,9 +92,9 @@ public record Timers(
                     Duration.ofSeconds(1));
 
     /**
-     * The defaults of the reference systems under our names: calm, slow. docs/reference/compatibility.md says which
-     * of their parameters became which timer. The members' heartbeat, which all groups share, stays
-     * as it is.
+     * The defaults of the reference systems under our names: calm, slow.
+     * docs/reference/compatibility.md says which of their parameters became which timer. The
+     * members' heartbeat, which all groups share, stays as it is.
      */
     public static final Timers CLASSIC =
             new Timers(

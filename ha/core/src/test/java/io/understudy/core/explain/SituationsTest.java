@@ -30,7 +30,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Each situation of docs/operate/troubleshooting.md, made by the core: what, since when, why, what next. */
+/**
+ * Each situation of docs/operate/troubleshooting.md, made by the core: what, since when, why, what
+ * next.
+ */
 class SituationsTest {
 
     private static final Path RULES =

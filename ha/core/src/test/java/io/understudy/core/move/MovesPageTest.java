@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * The table of docs/reference/failover-phases.md is that of the code. To write it anew: {@code mvn -pl
- * ha/core test -Dtest=MovesPageTest -DargLine=-Dunderstudy.rewrite=true}.
+ * The table of docs/reference/failover-phases.md is that of the code. To write it anew: {@code mvn
+ * -pl ha/core test -Dtest=MovesPageTest -DargLine=-Dunderstudy.rewrite=true}.
  */
 class MovesPageTest {
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class RehearsalTest {
 
-    private static final RehearsalSettings SETTINGS = new RehearsalSettings(RehearsalMode.SWITCHOVER, 0, 1_000);
+    private static final RehearsalSettings SETTINGS =
+            new RehearsalSettings(RehearsalMode.SWITCHOVER, 0, 1_000);
 
     @Test
     void anOutageLastsFromTheLastAnswerToTheNext() {
@@ -35,20 +36,27 @@ class RehearsalTest {
     void aLongOutageInEitherDirectionOrALostRowFailsIt() {
         assertEquals(List.of(), findings(1_000, 1_000L, 0L));
         assertEquals(List.of("rehearsal.too-long"), findings(1_001, null, null));
-        assertEquals(List.of("rehearsal.too-long", "rehearsal.lost-writes"), findings(0, 1_001L, 1L));
+        assertEquals(
+                List.of("rehearsal.too-long", "rehearsal.lost-writes"), findings(0, 1_001L, 1L));
     }
 
     private static List<String> findings(long outage, Long back, Long missing) {
-        return new RehearsedService("db", "WRITE", 9, 1, outage, back, missing).findings(SETTINGS).stream().map(Phrase::key).toList();
+        return new RehearsedService("db", "WRITE", 9, 1, outage, back, missing)
+                .findings(SETTINGS).stream().map(Phrase::key).toList();
     }
 
     @Test
     void aScheduledTimeIsDueOnceAndInItsOwnZone() {
-        RehearsalSchedule schedule = new RehearsalSchedule("nms", "0 3 1 * *", "Asia/Seoul", 1, SETTINGS, "2026-12-15T00:00:00Z");
+        RehearsalSchedule schedule =
+                new RehearsalSchedule(
+                        "nms", "0 3 1 * *", "Asia/Seoul", 1, SETTINGS, "2026-12-15T00:00:00Z");
         Instant time = Instant.parse("2026-12-31T18:00:00Z");
         assertEquals(Optional.empty(), schedule.due(time.minusSeconds(1)));
         assertEquals(Optional.of(time), schedule.due(time.plusSeconds(600)));
         assertEquals(Optional.empty(), schedule.handledUntil(time).due(time.plusSeconds(600)));
-        assertEquals(Optional.empty(), schedule.handledUntil(time).due(time.minusSeconds(86_400)), "a clock was set back");
+        assertEquals(
+                Optional.empty(),
+                schedule.handledUntil(time).due(time.minusSeconds(86_400)),
+                "a clock was set back");
     }
 }

@@ -32,13 +32,21 @@ class UpgradeRulesTest {
     private static final String OLD = "1.0.0+1-aaaaaaaaaaaa";
     private static final String NEW = "1.1.0+2-bbbbbbbbbbbb";
     private static final List<String> MEMBERS = List.of("alpha", "beta", "witness");
-    private static final Map<String, String> PLACEMENT = Map.of("nms", "alpha", "radius", "alpha", "chat", "beta");
+    private static final Map<String, String> PLACEMENT =
+            Map.of("nms", "alpha", "radius", "alpha", "chat", "beta");
 
-    private enum Defect { NONE, DOES_NOT_START, DOES_NOT_SERVE, HANGS }
+    private enum Defect {
+        NONE,
+        DOES_NOT_START,
+        DOES_NOT_SERVE,
+        HANGS
+    }
 
     private static final class Model {
-        final Map<String, String> running = new HashMap<>(Map.of("alpha", OLD, "beta", OLD, "witness", OLD));
-        final Map<String, String> installed = new HashMap<>(Map.of("alpha", NEW, "beta", NEW, "witness", NEW));
+        final Map<String, String> running =
+                new HashMap<>(Map.of("alpha", OLD, "beta", OLD, "witness", OLD));
+        final Map<String, String> installed =
+                new HashMap<>(Map.of("alpha", NEW, "beta", NEW, "witness", NEW));
         final Map<String, String> active = new TreeMap<>(PLACEMENT);
         final Map<String, Integer> offlineUntil = new HashMap<>();
         final Map<String, String> failed = new HashMap<>();
@@ -57,17 +65,54 @@ class UpgradeRulesTest {
         }
 
         ClusterFacts facts() {
-            boolean synced = Stream.of("alpha", "beta").allMatch(node -> now >= offlineUntil.getOrDefault(node, -9) + 5 && !has(node, Defect.HANGS));
-            List<ServiceProblem> problems = Stream.of("alpha", "beta").filter(node -> online(node) && has(node, Defect.DOES_NOT_SERVE))
-                    .map(node -> new ServiceProblem(node, "daemon", true)).toList();
-            return new ClusterFacts(MEMBERS.stream().map(name -> new MemberFacts(name, name.equals("witness"), online(name))).toList(),
-                    active.entrySet().stream().map(one -> new InstanceFacts(one.getKey(), PLACEMENT.get(one.getKey()), other(PLACEMENT.get(one.getKey())),
-                            one.getValue(), synced && !maintenance, maintenance, false, Gravity.GOOD, problems)).toList());
+            boolean synced =
+                    Stream.of("alpha", "beta")
+                            .allMatch(
+                                    node ->
+                                            now >= offlineUntil.getOrDefault(node, -9) + 5
+                                                    && !has(node, Defect.HANGS));
+            List<ServiceProblem> problems =
+                    Stream.of("alpha", "beta")
+                            .filter(node -> online(node) && has(node, Defect.DOES_NOT_SERVE))
+                            .map(node -> new ServiceProblem(node, "daemon", true))
+                            .toList();
+            return new ClusterFacts(
+                    MEMBERS.stream()
+                            .map(
+                                    name ->
+                                            new MemberFacts(
+                                                    name, name.equals("witness"), online(name)))
+                            .toList(),
+                    active.entrySet().stream()
+                            .map(
+                                    one ->
+                                            new InstanceFacts(
+                                                    one.getKey(),
+                                                    PLACEMENT.get(one.getKey()),
+                                                    other(PLACEMENT.get(one.getKey())),
+                                                    one.getValue(),
+                                                    synced && !maintenance,
+                                                    maintenance,
+                                                    false,
+                                                    Gravity.GOOD,
+                                                    problems))
+                            .toList());
         }
 
         Map<String, MemberRelease> releases() {
-            return MEMBERS.stream().filter(this::online).collect(Collectors.toMap(name -> name,
-                    name -> new MemberRelease(running.get(name), installed.get(name), false, false, failed.get(name), null)));
+            return MEMBERS.stream()
+                    .filter(this::online)
+                    .collect(
+                            Collectors.toMap(
+                                    name -> name,
+                                    name ->
+                                            new MemberRelease(
+                                                    running.get(name),
+                                                    installed.get(name),
+                                                    false,
+                                                    false,
+                                                    failed.get(name),
+                                                    null)));
         }
 
         UpgradePlan plan() {
@@ -94,13 +139,23 @@ class UpgradeRulesTest {
             for (int limit = now + 20_000; upgrade.state() == UpgradeState.RUNNING; now++) {
                 assertTrue(now < limit, "it never ends");
                 upgrade = eachSecond.apply(upgrade);
-                List<Object> current = List.of(upgrade.rollback(), upgrade.position(), UpgradeRules.coordinator(upgrade, facts()));
+                List<Object> current =
+                        List.of(
+                                upgrade.rollback(),
+                                upgrade.position(),
+                                UpgradeRules.coordinator(upgrade, facts()));
                 if (!current.equals(step)) {
                     step = current;
                     stepBegan = now;
                     failing = 0;
                 }
-                UpgradeRules rules = new UpgradeRules(upgrade, facts(), releases(), Duration.ofSeconds(now - stepBegan), Duration.ofSeconds(failing));
+                UpgradeRules rules =
+                        new UpgradeRules(
+                                upgrade,
+                                facts(),
+                                releases(),
+                                Duration.ofSeconds(now - stepBegan),
+                                Duration.ofSeconds(failing));
                 failing += rules.failure().isPresent() ? 1 : 0;
                 upgrade = perform(upgrade, rules.next());
             }
@@ -120,7 +175,8 @@ class UpgradeRulesTest {
                 }
                 case RESTART -> {
                     String member = next.member();
-                    assertFalse(active.containsValue(member), member + " is restarted while it serves");
+                    assertFalse(
+                            active.containsValue(member), member + " is restarted while it serves");
                     assertTrue(MEMBERS.stream().allMatch(this::online), "two members are down");
                     restarts.add(member);
                     running.put(member, upgrade.step().build());
@@ -150,7 +206,15 @@ class UpgradeRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DOES_NOT_START,witness", "DOES_NOT_START,beta", "DOES_NOT_START,alpha", "DOES_NOT_SERVE,beta", "DOES_NOT_SERVE,alpha", "HANGS,beta", "HANGS,alpha"})
+    @CsvSource({
+        "DOES_NOT_START,witness",
+        "DOES_NOT_START,beta",
+        "DOES_NOT_START,alpha",
+        "DOES_NOT_SERVE,beta",
+        "DOES_NOT_SERVE,alpha",
+        "HANGS,beta",
+        "HANGS,alpha"
+    })
     void aDefectiveBuildIsRolledBack(Defect defect, String member) {
         model.defect = defect;
         model.defective = member;
@@ -167,14 +231,23 @@ class UpgradeRulesTest {
             Random random = new Random(seed);
             Model run = new Model();
             int rollBackAt = random.nextInt(300);
-            Upgrade ended = run.play(run.start(), upgrade -> {
-                if (random.nextInt(120) == 0) {
-                    run.crash(MEMBERS.get(random.nextInt(2)));
-                }
-                return run.now == rollBackAt && !upgrade.rollback() ? upgrade.rollingBack(Phrase.plain("ordered"), upgrade.placement()) : upgrade;
-            });
+            Upgrade ended =
+                    run.play(
+                            run.start(),
+                            upgrade -> {
+                                if (random.nextInt(120) == 0) {
+                                    run.crash(MEMBERS.get(random.nextInt(2)));
+                                }
+                                return run.now == rollBackAt && !upgrade.rollback()
+                                        ? upgrade.rollingBack(
+                                                Phrase.plain("ordered"), upgrade.placement())
+                                        : upgrade;
+                            });
             assertFalse(ended.open(), "seed " + seed);
-            assertEquals(Set.of(ended.rollback() ? OLD : NEW), Set.copyOf(run.running.values()), "seed " + seed);
+            assertEquals(
+                    Set.of(ended.rollback() ? OLD : NEW),
+                    Set.copyOf(run.running.values()),
+                    "seed " + seed);
             assertEquals(PLACEMENT, run.active, "seed " + seed);
         }
     }
@@ -209,6 +282,8 @@ class UpgradeRulesTest {
         model.now++;
         Map<String, MemberRelease> releases = model.releases();
         releases.remove("beta");
-        assertEquals("upgrade.no-answer", UpgradePlan.of(model.facts(), releases, true).obstacle().key());
+        assertEquals(
+                "upgrade.no-answer",
+                UpgradePlan.of(model.facts(), releases, true).obstacle().key());
     }
 }

@@ -35,7 +35,10 @@ public final class Simulation {
             int wentOn,
             int resumed) {}
 
-    /** From the end of all faults to one node serving, protected: docs/internals/outage-model.md derives it. */
+    /**
+     * From the end of all faults to one node serving, protected: docs/internals/outage-model.md
+     * derives it.
+     */
     static final Duration SETTLE_BOUND = settleBound(Timers.FAST);
 
     final long seed;

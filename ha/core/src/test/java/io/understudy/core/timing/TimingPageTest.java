@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables of the timers and the outage model are what the code computes. To write them anew: {@code mvn -pl
- * ha/core test -Dtest=TimingPageTest -DargLine=-Dunderstudy.rewrite=true}.
+ * The tables of the timers and the outage model are what the code computes. To write them anew:
+ * {@code mvn -pl ha/core test -Dtest=TimingPageTest -DargLine=-Dunderstudy.rewrite=true}.
  */
 class TimingPageTest {
 

@@ -52,7 +52,11 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
 
     private long runnerSeenAt;
 
-    private record Execution(String id, Thread thread, CompletableFuture<Rehearsal> report, AtomicReference<Phrase> activity) {}
+    private record Execution(
+            String id,
+            Thread thread,
+            CompletableFuture<Rehearsal> report,
+            AtomicReference<Phrase> activity) {}
 
     public RehearsalService(ProcedureContext context, ClientProbes probes, ServerCrash crash) {
         this.context = context;
@@ -246,14 +250,20 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
 
     private void begin(Rehearsal rehearsal) throws RefusedException {
         AtomicReference<Phrase> activity = new AtomicReference<>(Phrase.of("rehearsal.probing"));
-        if (change(rehearsal.id(), one -> one.doing(activity.get())).filter(Rehearsal::running).isPresent()) {
+        if (change(rehearsal.id(), one -> one.doing(activity.get()))
+                .filter(Rehearsal::running)
+                .isPresent()) {
             CompletableFuture<Rehearsal> report = new CompletableFuture<>();
-            Thread thread = Threads.start("understudy-rehearsal", () -> execute(rehearsal, activity::set, report));
+            Thread thread =
+                    Threads.start(
+                            "understudy-rehearsal",
+                            () -> execute(rehearsal, activity::set, report));
             execution = Optional.of(new Execution(rehearsal.id(), thread, report, activity));
         }
     }
 
-    private void execute(Rehearsal rehearsal, Consumer<Phrase> progress, CompletableFuture<Rehearsal> report) {
+    private void execute(
+            Rehearsal rehearsal, Consumer<Phrase> progress, CompletableFuture<Rehearsal> report) {
         InstanceName name = InstanceName.of(rehearsal.instance());
         context.events()
                 .append(
@@ -264,11 +274,7 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
         try {
             InstanceConfiguration instance = context.configurations().instance(name).orElseThrow();
             report.complete(
-                    new RehearsalRun(
-                                    context,
-                                    rehearsal,
-                                    instance,
-                                    progress)
+                    new RehearsalRun(context, rehearsal, instance, progress)
                             .run(probes, crash, comparison));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A template as it stands in its file. {@code docs/reference/device-templates.md} explains each key. What is
- * left out is null, or taken from the template named by {@code like}.
+ * A template as it stands in its file. {@code docs/reference/device-templates.md} explains each
+ * key. What is left out is null, or taken from the template named by {@code like}.
  */
 record TemplateFile(
         String like,

@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads and validates the YAML file with realms and home servers; see docs/services/radius/proxy.md. */
+/**
+ * Reads and validates the YAML file with realms and home servers; see
+ * docs/services/radius/proxy.md.
+ */
 public final class ProxyFile {
 
     private static final int MAX_DOMAIN = 252;

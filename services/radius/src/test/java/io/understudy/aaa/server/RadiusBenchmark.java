@@ -16,8 +16,8 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Measures the logins per second of this server and of FreeRADIUS with a users file, in turns; see
- * docs/reference/benchmarks.md. A turn of this server ends when the database has committed its last login.
- * Arguments: the number of rounds, and the names of the {@link Load}s to run.
+ * docs/reference/benchmarks.md. A turn of this server ends when the database has committed its last
+ * login. Arguments: the number of rounds, and the names of the {@link Load}s to run.
  */
 final class RadiusBenchmark {
 

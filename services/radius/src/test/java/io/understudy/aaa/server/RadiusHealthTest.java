@@ -110,19 +110,25 @@ class RadiusHealthTest {
         try (DatagramChannel port = DatagramChannel.open().bind(new InetSocketAddress(own, 0))) {
             List<StatusProbe> probes = new ArrayList<>();
             for (byte key : new byte[] {1, 1, 2}) {
-                probes.add(new StatusProbe(port.socket().getLocalPort(), Packet.ACCESS_ACCEPT, new SecureRandom()));
+                probes.add(
+                        new StatusProbe(
+                                port.socket().getLocalPort(),
+                                Packet.ACCESS_ACCEPT,
+                                new SecureRandom()));
                 probes.get(probes.size() - 1).sharePairSecret(new byte[] {key});
             }
             Door.Visitor server = probes.get(0).before((datagram, from, back) -> {});
             for (int asking = 1; asking <= 2; asking++) {
                 StatusProbe peer = probes.get(asking);
-                CompletableFuture<Boolean> answered = CompletableFuture.supplyAsync(() -> peer.answersAt(own));
+                CompletableFuture<Boolean> answered =
+                        CompletableFuture.supplyAsync(() -> peer.answersAt(own));
                 ByteBuffer datagram = ByteBuffer.allocate(Packet.LONGEST);
                 InetSocketAddress from = (InetSocketAddress) port.receive(datagram);
                 server.receive(datagram.flip(), from, port);
                 assertEquals(asking == 1, answered.get());
             }
-            assertEquals(1, probes.get(0).datagrams(), "the other key's request counts as a device's");
+            assertEquals(
+                    1, probes.get(0).datagrams(), "the other key's request counts as a device's");
         }
     }
 

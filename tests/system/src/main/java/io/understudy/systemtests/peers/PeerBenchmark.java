@@ -21,7 +21,8 @@ import java.util.function.Function;
 
 /**
  * Strikes other software for high availability, and Understudy, in the same lab with the same
- * faults, and prints the table of docs/reference/benchmarks.md. Who is not installed is named and left out.
+ * faults, and prints the table of docs/reference/benchmarks.md. Who is not installed is named and
+ * left out.
  */
 public final class PeerBenchmark {
 

@@ -59,25 +59,33 @@ class NodeJarsTest {
 
     @Test
     void theEarOfAPackageHoldsTheWholeWarAgain() throws IOException {
-        List<String> entries = List.of("index.html", "WEB-INF/lib/understudy-ejb-1.jar", "WEB-INF/lib/xz-1.jar");
+        List<String> entries =
+                List.of("index.html", "WEB-INF/lib/understudy-ejb-1.jar", "WEB-INF/lib/xz-1.jar");
         takeOut(entries.toArray(String[]::new));
         Distribution parts = new Distribution(directory.resolve("home"));
         Files.createDirectories(parts.earDescriptor().getParent());
         Files.writeString(parts.earDescriptor(), "<application/>");
-        NodeJars.takeOut(directory.resolve("whole.war"), parts.war(), parts.lib(NodeJars.DIRECTORY));
+        NodeJars.takeOut(
+                directory.resolve("whole.war"), parts.war(), parts.lib(NodeJars.DIRECTORY));
         Path ear = directory.resolve("a.ear");
 
         NodeJars.assembleEar(parts, ear);
 
         Path war = directory.resolve("inner.war");
         try (ZipFile outer = new ZipFile(ear.toFile())) {
-            assertEquals(List.of("META-INF/application.xml", "understudy.war"), outer.stream().map(ZipEntry::getName).toList());
+            assertEquals(
+                    List.of("META-INF/application.xml", "understudy.war"),
+                    outer.stream().map(ZipEntry::getName).toList());
             Files.copy(outer.getInputStream(outer.getEntry("understudy.war")), war);
         }
         try (ZipFile inner = new ZipFile(war.toFile())) {
             assertEquals(entries.size(), inner.size());
             for (String name : entries) {
-                assertEquals(name, new String(inner.getInputStream(inner.getEntry(name)).readAllBytes(), StandardCharsets.UTF_8));
+                assertEquals(
+                        name,
+                        new String(
+                                inner.getInputStream(inner.getEntry(name)).readAllBytes(),
+                                StandardCharsets.UTF_8));
             }
         }
     }

@@ -17,10 +17,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RehearsalReportTest {
 
-    private static final Rehearsal FAILED = new Rehearsal("r1", "nms", new RehearsalSettings(RehearsalSettings.RehearsalMode.SWITCHOVER, 0, 1_000),
-            RehearsalVerdict.FAILED, "<script>", "2026-12-31T00:00:00Z", "alpha", "beta", Map.of("alpha", "1.0.0"), null, null,
-            new RehearsalResult("2026-12-31T00:01:00Z", List.of(new RehearsedService("web", "HTTP", 50, 9, 1_500, null, null)), List.of(), List.of(), 0,
-                    Phrase.of("rehearsal.too-long", "web", 1_500, 1_000)));
+    private static final Rehearsal FAILED =
+            new Rehearsal(
+                    "r1",
+                    "nms",
+                    new RehearsalSettings(RehearsalSettings.RehearsalMode.SWITCHOVER, 0, 1_000),
+                    RehearsalVerdict.FAILED,
+                    "<script>",
+                    "2026-12-31T00:00:00Z",
+                    "alpha",
+                    "beta",
+                    Map.of("alpha", "1.0.0"),
+                    null,
+                    null,
+                    new RehearsalResult(
+                            "2026-12-31T00:01:00Z",
+                            List.of(new RehearsedService("web", "HTTP", 50, 9, 1_500, null, null)),
+                            List.of(),
+                            List.of(),
+                            0,
+                            Phrase.of("rehearsal.too-long", "web", 1_500, 1_000)));
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN", "zh-TW", "ko", "ja"})

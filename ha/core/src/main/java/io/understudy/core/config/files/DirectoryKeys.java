@@ -95,7 +95,8 @@ public final class DirectoryKeys {
                                 d -> d.maxLag())
                         .describe("with older files the standby does not take over automatically"),
                 keys.rare("exclude", PATTERNS, List.of(), d -> d.exclude())
-                        .describe("what is [not replicated](../operate/file-replication.md#excluding-files)"));
+                        .describe(
+                                "what is [not replicated](../operate/file-replication.md#excluding-files)"));
     }
 
     private static void checkPatterns(Section section, String key, List<String> patterns) {

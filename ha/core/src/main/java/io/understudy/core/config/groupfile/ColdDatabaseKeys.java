@@ -123,7 +123,9 @@ final class ColdDatabaseKeys {
         return (engine == Engine.H2
                         ? keys.or("user", USER, "sa", of(c -> c.user()))
                         : keys.required("user", USER, "copier", of(c -> c.user())))
-                .describe("- (H2: sa)", "[the account](../operate/cold-standby.md#accounts) for backups");
+                .describe(
+                        "- (H2: sa)",
+                        "[the account](../operate/cold-standby.md#accounts) for backups");
     }
 
     private static ColdDatabase.Commands commands(Keys<Entry> keys) {
@@ -158,7 +160,8 @@ final class ColdDatabaseKeys {
                         type,
                         new ColdDatabase.Commands(example, example, example),
                         of(c -> c.commands().orElseThrow()))
-                .describe("with `engine: command`: [the site's commands](../operate/other-databases.md)");
+                .describe(
+                        "with `engine: command`: [the site's commands](../operate/other-databases.md)");
     }
 
     /**

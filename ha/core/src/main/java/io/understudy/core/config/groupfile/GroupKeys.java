@@ -69,7 +69,8 @@ final class GroupKeys {
                 keys.or("fallback", MODE, Mode.MANUAL, g -> g.fallback())
                         .describe("whether instances fail back to their home node automatically"),
                 keys.rare("on-quorum-loss", QUORUM_LOSS, QuorumLoss.STOP, g -> g.onQuorumLoss())
-                        .describe("what the active node does [without quorum](../operate/quorum.md)"),
+                        .describe(
+                                "what the active node does [without quorum](../operate/quorum.md)"),
                 keys.or("instances", instances, List.of(), g -> g.instances())
                         .describe("-", "the units of failover"));
     }

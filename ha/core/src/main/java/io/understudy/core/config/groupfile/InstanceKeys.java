@@ -29,7 +29,9 @@ import java.util.stream.Stream;
 /** The keys of an instance, and the rules for the instances of a group. */
 final class InstanceKeys {
 
-    /** A pair's report to its peers has a bound; see the figures in docs/reference/benchmarks.md. */
+    /**
+     * A pair's report to its peers has a bound; see the figures in docs/reference/benchmarks.md.
+     */
     private static final int MOST = 256;
 
     private static final ValueType<InstanceName> NAME =
@@ -94,7 +96,8 @@ final class InstanceKeys {
                                 Publication.NONE,
                                 i -> i.publish())
                         .describe(
-                                "none", "how clients follow it [to another subnet](../install/subnets.md)");
+                                "none",
+                                "how clients follow it [to another subnet](../install/subnets.md)");
         if (publish.usesNodeAddress() && ports.isEmpty()) {
             keys.refuse(
                     "publish",
@@ -132,7 +135,8 @@ final class InstanceKeys {
                         .filter(plan -> !copied.isEmpty());
         List<DirectoryConfiguration> files =
                 keys.rare("files", DirectoryKeys.KIND, List.of(), i -> i.files())
-                        .describe("which are [replicated](../operate/file-replication.md) to the standby");
+                        .describe(
+                                "which are [replicated](../operate/file-replication.md) to the standby");
         if (!files.isEmpty()
                 && databases.run().stream()
                         .anyMatch(d -> d.withoutStandby() == WithoutStandby.WAIT)) {

@@ -66,7 +66,8 @@ public record PublishKeys(List<NodeName> nodes) {
                         .describe(
                                 "addresses that a [routing daemon](../install/subnets.md#routed-address) announces"),
                 keys.optional("dns", dns, Publication::dns)
-                        .describe("a [name](../install/subnets.md#dns-record) that follows; needs `ports`"),
+                        .describe(
+                                "a [name](../install/subnets.md#dns-record) that follows; needs `ports`"),
                 keys.optional("hook", hook, Publication::hook)
                         .describe("[your program](../install/subnets.md#hook); needs `ports`"));
     }

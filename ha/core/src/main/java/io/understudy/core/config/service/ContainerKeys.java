@@ -95,7 +95,8 @@ public final class ContainerKeys {
                                 "runtime",
                                 ValueType.word(ContainerRuntime.class),
                                 of(c -> c.runtime()))
-                        .atStart("`podman`", "the engine of a [container](../operate/containers.md)")
+                        .atStart(
+                                "`podman`", "the engine of a [container](../operate/containers.md)")
                         .orElse(ContainerRuntime.PODMAN);
         Optional<String> image =
                 keys.optional("image", IMAGE, of(c -> c.image()))
@@ -117,7 +118,9 @@ public final class ContainerKeys {
                         .atStart("-", "lines `NAME=VALUE` for the container, such as passwords");
         List<String> options =
                 keys.rare("options", OPTIONS, List.of(), listOf(c -> c.options()))
-                        .atStart("none", "[options](../operate/containers.md#options) of the engine");
+                        .atStart(
+                                "none",
+                                "[options](../operate/containers.md#options) of the engine");
         return image.map(
                 name ->
                         new ContainerConfiguration(

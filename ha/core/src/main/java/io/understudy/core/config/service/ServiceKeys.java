@@ -75,7 +75,8 @@ public final class ServiceKeys {
                         .describe("the process is running", "its health check");
         RunsOn runs =
                 keys.rare("runs", RUNS, RunsOn.ACTIVE, s -> s.runs())
-                        .describe("on which nodes: [both](../operate/groups.md#services-on-both-nodes)");
+                        .describe(
+                                "on which nodes: [both](../operate/groups.md#services-on-both-nodes)");
         boolean moves = runs == RunsOn.ACTIVE;
         boolean critical =
                 keys.or("critical", ValueType.FLAG, moves, s -> s.critical())
