@@ -92,7 +92,7 @@ class HeartbeatTest {
         Timing.record("heartbeat response", mean, Duration.ofMillis(200));
         assertTrue(alpha.facts(BETA).jitter().isPresent());
         assertEquals(Optional.of("0.1.3"), alpha.version(BETA));
-        assertEquals(List.of(), events.stream().filter(e -> e.contains("runs")).toList());
+        eventually("the other patch version is reported", () -> events.contains("beta runs 0.1.3"));
     }
 
     @Test

@@ -19,10 +19,6 @@ final class Supervisor {
     private final CountDownLatch ended = new CountDownLatch(1);
     private Process process;
 
-    Supervisor(Role role) {
-        this(role, () -> false);
-    }
-
     /**
      * @param onTrial whether systemd must see a failed start, so that the previous build returns
      */

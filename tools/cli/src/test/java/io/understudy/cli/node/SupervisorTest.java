@@ -2,6 +2,7 @@ package io.understudy.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -18,7 +19,8 @@ class SupervisorTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final FakeRole role = new FakeRole();
-    private final Supervisor supervisor = new Supervisor(role);
+    private volatile boolean onTrial;
+    private final Supervisor supervisor = new Supervisor(role, () -> onTrial);
     private Thread thread;
 
     private static final class FakeRole implements Supervisor.Role {
@@ -95,6 +97,14 @@ class SupervisorTest {
         Process second = role.next();
         assertTrue(second.isAlive());
         assertEquals(List.of("ended 137", "waiting 1"), role.log);
+    }
+
+    @Test
+    void aBuildOnTrialThatEndsIsNotStartedAgain() {
+        onTrial = true;
+        role.command = List.of("false");
+        assertThrows(IOException.class, supervisor::run);
+        assertEquals(1, role.started.size());
     }
 
     @Test
