@@ -1,6 +1,6 @@
 // A user of the shipped client library. Each line of standard input, "USER TEXT", is sent; its end
-// logs out. Standard output has "online HOST", "inactive yes", "got TEXT", "acknowledged TEXT",
-// "failed ERROR" and, at the end, "ended RESULT".
+// logs out. Standard output has "connecting HOST", "online HOST", "inactive yes", "got TEXT",
+// "acknowledged TEXT", "failed ERROR" and, at the end, "ended RESULT".
 // Arguments: host, port, domain, user, "dual" or "single". The password is in CHAT_PASSWORD.
 
 import process from "node:process";
@@ -12,8 +12,14 @@ import { PresenceClient } from "./client.mjs";
 const [host, port, domain, username, mode] = process.argv.slice(2);
 const { xml } = library;
 
+function client(options) {
+  console.log(`connecting ${new URL(options.service).hostname}`);
+  return library.client(options);
+}
+
 const chat = new PresenceClient({
-  library, host, port: Number(port), domain, username, password: process.env.CHAT_PASSWORD, dual: mode === "dual",
+  library: { client, xml }, host, port: Number(port), domain, username,
+  password: process.env.CHAT_PASSWORD, dual: mode === "dual",
   onOnline: (xmpp) => console.log(`online ${new URL(xmpp.options.service).hostname}`),
   onInactive: () => console.log("inactive yes"),
   onStanza: (stanza) => stanza.is("message") && stanza.getChild("body") && console.log(`got ${stanza.getChildText("body")}`),

@@ -491,11 +491,15 @@ class PresenceIT {
             assertEquals(all, client.after("got"));
         }
 
-        // Only a client with nothing to acknowledge is sure to be redirected.
+        // Only a client at rest is sure to be redirected. The second redirect, to the virtual
+        // address, may come before it is online at the first.
         awaitAtHome();
+        awaitOnlineAtHome(single, 0);
+        int before = single.after("online").size();
         command("switchover", FIRST);
-        String ahead = cluster.layout().address(BETA);
-        until("the single one is redirected", () -> single.after("online").contains(ahead));
+        awaitOnlineAtHome(single, before);
+        List<String> tried = single.after("connecting");
+        assertTrue(tried.contains(cluster.layout().address(BETA)), tried::toString);
 
         dual.endInput();
         command("users", "remove", "single");
@@ -504,6 +508,18 @@ class PresenceIT {
         until(
                 "the single one is refused",
                 () -> single.after("ended").equals(List.of("not-authorized")));
+    }
+
+    private void awaitOnlineAtHome(ScriptedClient client, int sessionsBefore) {
+        Await.until(
+                "the client is online at its home's address",
+                LIMIT,
+                () -> client.after("connecting") + " " + client.after("failed"),
+                () -> {
+                    List<String> online = client.after("online");
+                    return online.size() > sessionsBefore
+                            && online.get(online.size() - 1).equals(homes.get(FIRST));
+                });
     }
 
     private static void writeToEachOther(ScriptedClient dual, ScriptedClient single, int number) {
