@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.LongSupplier;
 
 /** Asks a running server how it is. One question, one answer, within a second. */
@@ -65,6 +67,7 @@ final class Observation {
     private long enteredAt;
     private long triedAt;
     private Optional<Phrase> refusal = Optional.empty();
+    private Optional<FutureTask<Void>> login = Optional.empty();
 
     Observation(DatabasePlace place, Sessions own, DatabaseEvents events, LongSupplier nanos) {
         this.degraded = new DegradedCondition(events, nanos);
@@ -82,6 +85,7 @@ final class Observation {
         answeredAt = nanos.getAsLong();
         enteredAt = answeredAt;
         triedAt = answeredAt;
+        login = Optional.empty();
         refusal = Optional.empty();
         acknowledged = "";
     }
@@ -122,24 +126,53 @@ final class Observation {
         }
     }
 
-    /** A postmaster can hang while the sessions it has made go on. */
+    /**
+     * A postmaster can hang while the sessions it has made go on. A slow login goes on in the
+     * background and counts when it ends, so that a busy host is not taken for a hung server.
+     */
     private boolean closedToNewcomers() {
         long now = nanos.getAsLong();
-        if (now - triedAt > (refusal.isPresent() ? ENTER : TRY_DOOR).toNanos()) {
+        if (login.isEmpty() && now - triedAt > (refusal.isPresent() ? ENTER : TRY_DOOR).toNanos()) {
             triedAt = now;
-            try {
-                own.open(ENTER).close();
-                refusal = Optional.empty();
-                enteredAt = nanos.getAsLong();
-            } catch (SQLException e) {
-                if (Sessions.isRefusal(e)) {
-                    // A full server has an alarm of its own.
-                    refusal = Sessions.isServerFull(e) ? Optional.empty() : Optional.of(refused(e));
-                    enteredAt = nanos.getAsLong();
-                }
-            }
+            login = Optional.of(beginLogin());
         }
+        login.filter(FutureTask::isDone).ifPresent(this::recordLogin);
         return now - enteredAt > CLOSED_DOOR.toNanos();
+    }
+
+    private FutureTask<Void> beginLogin() {
+        FutureTask<Void> attempt =
+                new FutureTask<>(
+                        () -> {
+                            own.open(CLOSED_DOOR).close();
+                            return null;
+                        });
+        Thread thread = new Thread(attempt, "database-login-check");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            thread.join(ENTER.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return attempt;
+    }
+
+    private void recordLogin(FutureTask<Void> ended) {
+        login = Optional.empty();
+        try {
+            ended.get();
+            refusal = Optional.empty();
+            enteredAt = nanos.getAsLong();
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof SQLException e && Sessions.isRefusal(e)) {
+                // A full server has an alarm of its own.
+                refusal = Sessions.isServerFull(e) ? Optional.empty() : Optional.of(refused(e));
+                enteredAt = nanos.getAsLong();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static ConnectionUsage countConnections(Connection connection) throws SQLException {

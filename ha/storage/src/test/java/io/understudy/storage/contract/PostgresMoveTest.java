@@ -1,11 +1,17 @@
 package io.understudy.storage.contract;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.os.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import io.understudy.host.Wait;
+import io.understudy.core.database.DatabaseRole;
 
 /** With the distribution's PostgreSQL. */
 class PostgresMoveTest extends PlannedMoveContract {
@@ -31,5 +37,31 @@ class PostgresMoveTest extends PlannedMoveContract {
         ProcessId replay = ProcessId.of(Long.parseLong(pid.strip())).orElseThrow();
         replay.signal("STOP");
         return replay::kill;
+    }
+
+    @Test
+    void aSlowLoginIsNoFailureButAHungPostmasterIs() throws Exception {
+        String pid = Files.readAllLines(alpha.data().resolve("postmaster.pid")).get(0);
+        ProcessId postmaster = ProcessId.of(Long.parseLong(pid)).orElseThrow();
+        alpha.engine.observe();
+        try {
+            for (int round = 0; round < 3; round++) {
+                postmaster.signal("STOP");
+                pair.skip(Duration.ofMillis(4500));
+                assertEquals(DatabaseRole.PRIMARY, alpha.engine.observe().role());
+                postmaster.signal("CONT");
+                Thread.sleep(1000);
+            }
+            postmaster.signal("STOP");
+            Wait.until(
+                    "the failure",
+                    Duration.ofSeconds(20),
+                    () -> {
+                        pair.skip(Duration.ofSeconds(1));
+                        return alpha.engine.observe().role() == DatabaseRole.FAILED;
+                    });
+        } finally {
+            postmaster.signal("CONT");
+        }
     }
 }
