@@ -230,7 +230,10 @@ export class PresenceClient {
     this.#transmit(message);
   }
 
-  /** Logs out. Messages that are not acknowledged yet are not repeated. */
+  /**
+   * Logs out. Messages that are not acknowledged yet are not repeated. Timers of the XMPP library
+   * can keep the process alive for minutes afterwards.
+   */
   async stop() {
     this.#failover.stop();
     if (this.#active?.closed === false) {

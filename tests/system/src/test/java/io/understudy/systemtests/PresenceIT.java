@@ -503,7 +503,6 @@ class PresenceIT {
 
         dual.endInput();
         command("users", "remove", "single");
-        until("both have ended", () -> !dual.isRunning() && !single.isRunning());
         until("the dual one has logged out", () -> dual.after("ended").equals(List.of("stopped")));
         until(
                 "the single one is refused",

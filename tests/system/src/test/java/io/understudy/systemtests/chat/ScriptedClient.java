@@ -118,10 +118,6 @@ public final class ScriptedClient implements AutoCloseable {
         process.getOutputStream().close();
     }
 
-    public boolean isRunning() {
-        return process.isAlive();
-    }
-
     /** Returns what follows a word in the lines that begin with it. */
     public List<String> after(String word) {
         return lines.stream()
