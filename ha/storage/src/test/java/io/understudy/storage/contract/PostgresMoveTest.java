@@ -3,15 +3,15 @@ package io.understudy.storage.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.core.database.DatabaseRole;
+import io.understudy.host.Wait;
 import io.understudy.os.process.ProcessId;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import io.understudy.host.Wait;
-import io.understudy.core.database.DatabaseRole;
 
 /** With the distribution's PostgreSQL. */
 class PostgresMoveTest extends PlannedMoveContract {
