@@ -37,9 +37,10 @@ class PackageUpgradeIT {
     private static final String DAEMON = "Main radius --config";
     private static final String APP_SERVER = "payara.micro.BootJar";
 
-    /** The headline of a protected instance, in the words of the old release or of this one. */
+    /** A protected instance, in either release's words. Mixed versions take over the headline. */
     private static final String PROTECTED =
             "serves radius; \\w+ (stands by|is ready)"
+                    + "|\\w+ can take over\\."
                     + "|radius is active on \\w+; (standby \\w+ is ready|\\w+ is in sync and ready)";
 
     private static final String RADIUS =
