@@ -4,6 +4,7 @@ import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
+import io.understudy.os.threads.Threads;
 import io.understudy.storage.replica.ConnectionCounter;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabasePlace;
@@ -147,14 +148,7 @@ final class Observation {
                             own.open(CLOSED_DOOR).close();
                             return null;
                         });
-        Thread thread = new Thread(attempt, "database-login-check");
-        thread.setDaemon(true);
-        thread.start();
-        try {
-            thread.join(ENTER.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(Threads.start("understudy-database-login", attempt), ENTER.toMillis());
         return attempt;
     }
 
