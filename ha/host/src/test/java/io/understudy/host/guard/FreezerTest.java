@@ -209,7 +209,8 @@ class FreezerTest {
         link.close();
 
         assertTrue(service.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS));
-        assertEquals("0", Files.readString(group.directory().resolve("cgroup.freeze")).strip());
+        Path freeze = group.directory().resolve("cgroup.freeze");
+        Wait.until("the thaw", LIMIT, () -> Files.readString(freeze).startsWith("0"));
     }
 
     @Test
