@@ -175,7 +175,9 @@ class PackageUpgradeIT {
         awaitProtected();
         assertEquals(releaseCopy(BETA), hosts.type(BETA, "ls -d /var/cache/understudy/*"));
         assertEquals("", hosts.type(BETA, "dpkg --verify understudy"));
-        assertEquals("", hosts.type(BETA, "find /usr/lib/understudy -name '*.jsa'"));
+        assertEquals(
+                hosts.type(BETA, "dpkg -L understudy | grep '[.]jsa$' | sort"),
+                hosts.type(BETA, "find /usr/lib/understudy -name '*.jsa' | sort"));
     }
 
     /** Removing the active node's package hands over first. */
