@@ -34,7 +34,7 @@ record CampaignSite(BareHosts hosts, QuickStart start, List<String> members)
             """
                     .formatted(OFFSET);
 
-    /** What a node's host uses. */
+    /** The resource usage of a node's host. */
     record Usage(long memoryMegabytes, long descriptors, long diskMegabytes) {}
 
     static CampaignSite install(boolean witness) throws IOException, InterruptedException {

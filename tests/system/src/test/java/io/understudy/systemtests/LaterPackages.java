@@ -23,7 +23,7 @@ record LaterPackages(Path directory) {
             dpkg-deb --root-owner-group -Znone --build . "$2"
             """;
 
-    /** What is wrong with the node's package. */
+    /** A defect of the node's package. */
     enum Defect {
         NONE,
         /** The application cannot be deployed. */

@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record RehearsalSettings(RehearsalMode mode, long stayMillis, long maxOutageMillis) {
 
-    /** What a rehearsal does to the active node. */
+    /** The action that a rehearsal takes on the active node. */
     public enum RehearsalMode {
         /** Nothing: it tests the services and compares the data. */
         CHECK,

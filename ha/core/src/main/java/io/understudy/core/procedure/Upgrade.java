@@ -45,7 +45,7 @@ public record Upgrade(
     /** A member's builds before and after. */
     public record UpgradeMember(String name, String from, String to) {}
 
-    /** What a step achieves. */
+    /** The goal of a step. */
     public enum UpgradeStepKind {
         /** The member runs the build. */
         RESTART,

@@ -35,7 +35,7 @@ public record UpgradeRules(
     static final Duration FAILURE_LIMIT = Duration.ofSeconds(30);
     private static final Duration LAST_COPY_LIMIT = Duration.ofHours(1);
 
-    /** What to do. */
+    /** The kind of action. */
     public enum Action {
         ADVANCE,
         WAIT,

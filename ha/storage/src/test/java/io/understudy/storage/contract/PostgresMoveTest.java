@@ -50,7 +50,7 @@ class PostgresMoveTest extends PlannedMoveContract {
                 pair.skip(Duration.ofMillis(4500));
                 assertEquals(DatabaseRole.PRIMARY, alpha.engine.observe().role());
                 postmaster.signal("CONT");
-                Thread.sleep(1000);
+                Wait.until("the login ends", Duration.ofSeconds(20), () -> !loginIsPending());
             }
             postmaster.signal("STOP");
             Wait.until(
@@ -63,5 +63,10 @@ class PostgresMoveTest extends PlannedMoveContract {
         } finally {
             postmaster.signal("CONT");
         }
+    }
+
+    private static boolean loginIsPending() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().equals("understudy-database-login"));
     }
 }

@@ -62,7 +62,7 @@ public final class RehearseCommands {
                         .orElse("-"));
     }
 
-    /** What a run and a schedule have in common. */
+    /** The options shared by a run and a schedule. */
     private static final class SettingsOptions {
         @Option(names = "--mode", paramLabel = "MODE", descriptionKey = "rehearse.option.mode")
         private RehearsalMode mode;
