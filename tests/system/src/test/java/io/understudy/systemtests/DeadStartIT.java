@@ -83,6 +83,22 @@ class DeadStartIT {
     }
 
     @Test
+    void aDamagedJobRepositoryDoesNotKeepTheNodeDown() throws IOException {
+        Path jobs = Files.createDirectories(cluster.layout().data(Layout.ALPHA).resolve("jobs"));
+        Files.write(jobs.resolve("jobs.mv.db"), new byte[16_384]);
+        Member alpha = cluster.member(Layout.ALPHA);
+
+        alpha.start();
+
+        Await.until(
+                "the node answers",
+                LIMIT.multipliedBy(2),
+                alpha::lastWords,
+                () -> cluster.status(Layout.ALPHA).isPresent());
+        assertEquals(16_384, Files.size(jobs.resolve("jobs.mv.db.damaged")));
+    }
+
+    @Test
     void theLauncherShowsTheLastErrorOfAServerThatExits() throws IOException {
         Path good = cluster.distribution().home();
         Path home = cluster.layout().directory().resolve("distribution");

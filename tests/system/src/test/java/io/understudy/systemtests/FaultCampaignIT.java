@@ -51,6 +51,9 @@ class FaultCampaignIT {
             Duration.ofMinutes(Long.getLong("understudy.minutes", 24 * 60));
     private static final int WITH_OVERLAP_PERCENT = 30;
     private static final int FOR_GROWTH = 20;
+    private static final String BACKUP =
+            "echo 'a long passphrase for the backup' > passphrase\n"
+                    + "understudy cluster-backup create /var/lib/site.backup --passphrase-file passphrase";
 
     /** One fault on one host. */
     private record Hit(CampaignFault fault, String host, int seconds) {}
@@ -119,6 +122,10 @@ class FaultCampaignIT {
                         what + "\t" + outcome + "\t" + both + "\n",
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
+            }
+            for (String node : Layout.NODES) {
+                // The faults must not have broken the batch runtime.
+                site.hosts().type(node, BACKUP);
             }
             assertNoGrowth("memory", usages, Usage::memoryMegabytes);
             assertNoGrowth("descriptors", usages, Usage::descriptors);

@@ -175,6 +175,12 @@ record NodeRole(
     public void waiting(int status, Duration wait) {
         lastError.show(setup.node().name().value(), status, console);
         console.say("node.restarting", setup.node().name(), status, wait.toSeconds(), server.log());
+        try {
+            JobRepository.setAsideIfDamaged(data.path())
+                    .ifPresent(file -> console.say("node.jobs-damaged", setup.node().name(), file));
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot set the job repository aside: {0}", e);
+        }
     }
 
     @Override

@@ -88,13 +88,6 @@ final class PayaraMicro implements AppServer {
         return Optional.of(") ready in ");
     }
 
-    /**
-     * Where the batch runtime keeps its jobs: it must know them after a kill. By default they would
-     * be in a directory that each start makes anew, and written some time after a commit.
-     */
-    private static final String JOBS =
-            "jdbc:h2:file:${understudy.data.directory}/jobs/jobs;WRITE_DELAY=0";
-
     /** Payara Micro has no option for the address that HTTP binds to. */
     private Path writeBoot() throws IOException {
         String network = "set configs.config.server-config.network-config.";
@@ -114,7 +107,8 @@ final class PayaraMicro implements AppServer {
                         // Looks every two seconds whether an application's files were replaced.
                         "set configs.config.server-config.admin-service.das-config"
                                 + ".dynamic-reload-enabled=false",
-                        "set resources.jdbc-connection-pool.H2Pool.property.URL=" + JOBS));
+                        "set resources.jdbc-connection-pool.H2Pool.property.URL="
+                                + JobRepository.URL));
         return Files.write(run.resolve("boot.txt"), settings);
     }
 
