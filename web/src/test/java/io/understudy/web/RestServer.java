@@ -38,6 +38,7 @@ import io.understudy.web.security.FailedAttempts;
 import io.understudy.web.security.SecurityHeaders;
 import io.understudy.web.services.FakeServices;
 import io.understudy.web.services.ServiceSource;
+import io.understudy.web.text.TextCompression;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -148,6 +149,7 @@ final class RestServer implements AutoCloseable {
                         NulCharacterFilter.class,
                         JsonBody.class,
                         BodyLimit.class,
+                        TextCompression.class,
                         ProblemMapper.class,
                         AccessFilter.class,
                         AuditFilter.class);
