@@ -83,7 +83,7 @@ class ConsolePagesTest {
     @Test
     void whereThereIsLittleRoomTheMenuOpens() throws Exception {
         visit("index.html");
-        browser.until("document.getElementById('events').checkVisibility()");
+        browser.until("document.getElementById('events')?.checkVisibility()");
         assertFalse(shown("#menu-open"));
         browser.look("overview");
         browser.size(400, 900);
@@ -113,7 +113,7 @@ class ConsolePagesTest {
         assertEquals(
                 List.of(
                         "High availability: index",
-                        "AAA: logins,users,devices",
+                        "AAA: logins,users,quotas,vouchers,devices",
                         "Administration: audit"),
                 strings(
                         """

@@ -71,7 +71,7 @@ class SignInPageTest {
         enter("user", "王小明");
         enter("password", PASSWORD);
         browser.press(Browser.Key.ENTER);
-        browser.until("document.getElementById('me').checkVisibility()");
+        browser.until("document.getElementById('me')?.checkVisibility()");
         assertEquals("王小明 · administrator", text("#me"));
         assertEquals("", browser.value("location.hash").asText());
         browser.look("state");
@@ -122,12 +122,12 @@ class SignInPageTest {
         browser.value("document.getElementById('password').value = ''");
         enter("password", "another four words");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.getElementById('me').checkVisibility()");
+        browser.until("document.getElementById('me')?.checkVisibility()");
         assertTrue(browser.value("document.getElementById('people').hidden").asBoolean());
         assertTrue(browser.value("document.getElementById('audit').hidden").asBoolean());
         browser.value("void (location.href = '/people.html')");
         browser.until("document.querySelector('.note.alarm')?.innerText.includes('people.read')");
-        browser.until("document.getElementById('me').checkVisibility()");
+        browser.until("document.getElementById('me')?.checkVisibility()");
         assertEquals("li.wei · viewer", text("#me"));
         assertTrue(browser.value("!document.querySelector('[data-what=account]')").asBoolean());
         browser.look("viewer-refused");

@@ -69,7 +69,7 @@ class SourcesPageTest {
         enter("user", name);
         enter("password", password);
         browser.press(Browser.Key.ENTER);
-        browser.until("document.getElementById('me').checkVisibility()");
+        browser.until("document.getElementById('me')?.checkVisibility()");
     }
 
     private String text(String selector) {

@@ -87,7 +87,7 @@ class TotpPagesTest {
                 "{\"name\":\"ann\",\"role\":\"administrator\",\"password\":\"" + PASSWORD + "\"}");
         visit("/people.html", "#user");
         submit("user", "ann", "password", PASSWORD);
-        browser.until("document.getElementById('me').checkVisibility()");
+        browser.until("document.getElementById('me')?.checkVisibility()");
         browser.click("#me");
         browser.click("#own-totp");
         String code = code(server.node.everybody.instant());

@@ -31,9 +31,13 @@ final class Accessibility {
             browser.value(rules() + "; undefined");
         }
         List<String> faults = new ArrayList<>();
+        // A link that is scrolled half under the sticky header would count as too small.
+        int scrolled = browser.value("scrollY").asInt();
+        browser.value("scrollTo(0, 0)");
         for (JsonNode fault : browser.value(CHECK)) {
             faults.add(fault.asText());
         }
+        browser.value("scrollTo(0, " + scrolled + ")");
         return faults;
     }
 

@@ -134,7 +134,7 @@ public final class BackupTestNode implements AutoCloseable {
             case "client" -> peering.client();
             case "others" -> Map.of(other(), shared.peerHeard);
             case "isRemoved" -> false;
-            case "whenConfigured" -> null;
+            case "whenConfigured", "useForRehearsals" -> null;
             case "active" -> shared.active;
             case "epoch" -> 3L;
             case "serves" -> isActive();
