@@ -157,24 +157,24 @@ record RehearsalReport(Rehearsal rehearsal, CommandTexts texts) {
         List<List<String>> rows =
                 headings(
                         "service",
-                        "probe",
-                        "answered",
-                        "unanswered",
                         "outage",
                         "return-outage",
-                        "missing");
+                        "missing",
+                        "probe",
+                        "answered",
+                        "unanswered");
         for (RehearsedService one : result.services()) {
             rows.add(
                     List.of(
                             one.name(),
-                            one.probe(),
-                            Long.toString(one.answered()),
-                            Long.toString(one.unanswered()),
                             Durations.show(one.outageMillis()),
                             one.returnOutageMillis() == null
                                     ? "-"
                                     : Durations.show(one.returnOutageMillis()),
-                            Objects.toString(one.missingWrites(), "-")));
+                            Objects.toString(one.missingWrites(), "-"),
+                            one.probe(),
+                            Long.toString(one.answered()),
+                            Long.toString(one.unanswered())));
         }
         return new Table(true, rows);
     }
