@@ -25,7 +25,12 @@ public final class ProductPorts implements Closeable {
     /** After a failover all products come back at once. */
     private static final int WAITING = 2048;
 
-    private static final int MAX_CONNECTIONS = 4096;
+    /**
+     * The JDK's server keeps 60 KB of buffers for each connection of a burst, even a closed one,
+     * until it has dispatched the whole burst. They may take half of the heap.
+     */
+    private static final long MAX_CONNECTIONS =
+            Math.min(4096, Runtime.getRuntime().maxMemory() / 120_000);
 
     /** The JDK's server takes these limits as system properties only, before its first use. */
     private static final Map<String, String> LIMITS =
@@ -33,7 +38,7 @@ public final class ProductPorts implements Closeable {
                     "sun.net.httpserver.maxReqTime", "60",
                     "sun.net.httpserver.maxRspTime", "120",
                     "sun.net.httpserver.nodelay", "true",
-                    "jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
+                    "jdk.httpserver.maxConnections", Long.toString(MAX_CONNECTIONS));
 
     private final int port;
     private final SSLContext tls;
