@@ -38,7 +38,8 @@ class ReleasedPeerTest extends FilePair {
                 """
                 cd "$(git rev-parse --show-toplevel)"
                 git archive %s ha/core/src/main ha/cluster/src/main ha/host/src/main \\
-                    ha/node/src/*/java/io/understudy/node/files | tar -x --strip-components=5 -C %s
+                    ha/node/src/main/java/io/understudy/node/files \\
+                    ha/node/src/test/java/io/understudy/node/files | tar -x --strip-components=5 -C %s
                 """
                         .formatted(RELEASE, release));
         // It needs a library that only the application has; today's class serves instead.

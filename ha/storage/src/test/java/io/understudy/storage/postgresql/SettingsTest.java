@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -209,7 +210,7 @@ class SettingsTest {
         local(alpha, "work_mem = 8MB", "max_conections = 300");
         Wait.until("told", LIMIT, () -> notice(alpha).contains("max_conections"));
         assertTrue(notice(alpha).contains("\"local.conf\" line 2"), notice(alpha));
-        assertEquals("", alpha.engine.observe().problem().orElse(Phrase.plain("")));
+        assertEquals(Optional.empty(), alpha.engine.observe().problem());
 
         beta.engine.stop(FIRST, StopMode.KILL, LIMIT);
         alpha.engine.replicate(FIRST, ReplicationMode.ASYNCHRONOUS, LIMIT);
