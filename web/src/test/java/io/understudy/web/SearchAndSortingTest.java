@@ -352,7 +352,8 @@ class SearchAndSortingTest {
                 "document.readyState === 'complete' && document.querySelector('main img').naturalWidth > 0");
         browser.look("manual");
         browser.click("header nav a");
-        browser.click("a[href='console.html']");
+        browser.click("a[href='README.html']");
+        browser.click("a[href='operate/console.html']");
         user.sees("h1", "The console");
     }
 }

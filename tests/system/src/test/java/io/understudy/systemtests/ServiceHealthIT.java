@@ -3,6 +3,7 @@ package io.understudy.systemtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -116,7 +117,8 @@ class ServiceHealthIT {
     }
 
     @BeforeEach
-    void beginHealthy() {
+    void beginHealthy(Cluster current) {
+        assertSame(cluster, current, "an earlier failure has ended this class's cluster");
         awaitHealthy();
         ALERTS.clear();
         faultAt = System.nanoTime();
@@ -507,8 +509,10 @@ class ServiceHealthIT {
             act("restart", "radius", Layout.ALPHA);
             Advice advice = Advice.await(cluster, Layout.BETA, "If that is the cause, roll back");
             advice.followOn(Layout.BETA);
-            Advice.await(cluster, Layout.ALPHA, "restarting with the earlier settings");
+            awaitHealthy();
+            // The same advice, followed again, must not bring the faulty version back.
             advice.followOn(Layout.ALPHA);
+            awaitHealthy();
             Advice.awaitNoAlarm(cluster);
         } finally {
             cluster.apply(group(""));
