@@ -10,12 +10,12 @@ import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
+import io.understudy.testsupport.BenchmarkComparison;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
@@ -41,16 +41,6 @@ class BackupBenchmarkTest {
         return (System.nanoTime() - began) / 1e9;
     }
 
-    private static void print(String what, double ours, double theirs) {
-        System.out.printf(
-                Locale.ROOT,
-                "%s: %.1f s; pgBackRest %.1f s; ratio %.2f%n",
-                what,
-                ours,
-                theirs,
-                ours / theirs);
-    }
-
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void besidePgBackRest() throws Throwable {
@@ -74,6 +64,7 @@ class BackupBenchmarkTest {
                     repo1-cipher-pass=benchmark
                     compress-type=zst
                     process-max=2
+                    repo1-retention-full=1
                     start-fast=y
                     log-level-file=off
                     lock-path=%1$s
@@ -86,34 +77,56 @@ class BackupBenchmarkTest {
             primary.run("pgbench", "-iq", "-I", "dtgp", "-s", SCALE, "-h", home, "-p", port, "app");
             primary.run("psql", "-h", home, "-p", port, "-c", "CHECKPOINT", "app");
             primary.run("pgbackrest", config, "--stanza=main", "stanza-create");
-            Path archive = directory.resolve("archive");
-            double theirs =
-                    seconds(() -> primary.run("pgbackrest", config, "--stanza=main", "backup"));
-            print("backup", seconds(() -> backUp(primary, archive)), theirs);
-            Path restored = home.resolve("restored");
-            theirs =
-                    seconds(
-                            () ->
-                                    primary.run(
-                                            "pgbackrest",
-                                            config,
-                                            "--stanza=main",
-                                            "--pg1-path=" + restored,
-                                            "restore"));
-            DurableFile.removeTree(restored);
-            try (RestoredCopy copy =
-                    StorageEngines.of(primary.place().database())
-                            .restoredCopy(
-                                    primary.place(),
-                                    new RestoreOptions(
-                                            ".restored",
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            directory,
-                                            Optional.empty()))) {
-                print("restore", seconds(() -> restore(archive, copy)), theirs);
-                assertTrue(SetAsideCopies.size(copy.directory()) > SCALE * 14_000_000L);
+            BenchmarkComparison backup = new BenchmarkComparison("backup: seconds", "pgBackRest");
+            BenchmarkComparison restore = new BenchmarkComparison("restore: seconds", "pgBackRest");
+            for (int run = 0; run < BenchmarkComparison.RUNS; run++) {
+                measure(primary, config, backup, restore);
             }
+            System.out.println(backup);
+            System.out.println(restore);
+        }
+    }
+
+    private void measure(
+            AdoptedPrimary primary,
+            String config,
+            BenchmarkComparison backup,
+            BenchmarkComparison restore)
+            throws Throwable {
+        Path archive = directory.resolve("archive");
+        double theirs =
+                seconds(
+                        () ->
+                                primary.run(
+                                        "pgbackrest",
+                                        config,
+                                        "--stanza=main",
+                                        "--type=full",
+                                        "backup"));
+        backup.add(seconds(() -> backUp(primary, archive)), theirs);
+        Path restored = primary.home().resolve("restored");
+        theirs =
+                seconds(
+                        () ->
+                                primary.run(
+                                        "pgbackrest",
+                                        config,
+                                        "--stanza=main",
+                                        "--pg1-path=" + restored,
+                                        "restore"));
+        DurableFile.removeTree(restored);
+        RestoreOptions options =
+                new RestoreOptions(
+                        ".restored",
+                        Optional.empty(),
+                        Optional.empty(),
+                        directory,
+                        Optional.empty());
+        try (RestoredCopy copy =
+                StorageEngines.of(primary.place().database())
+                        .restoredCopy(primary.place(), options)) {
+            restore.add(seconds(() -> restore(archive, copy)), theirs);
+            assertTrue(SetAsideCopies.size(copy.directory()) > SCALE * 14_000_000L);
         }
     }
 

@@ -6,15 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.host.Wait;
+import io.understudy.testsupport.BenchmarkComparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CommitBenchmarkTest {
 
     private static final int CLIENTS = 8;
-    private static final int TURNS = 5;
     private static final Duration TURN = Duration.ofSeconds(3);
 
     @TempDir Path directory;
@@ -97,24 +95,13 @@ class CommitBenchmarkTest {
     }
 
     private void compare(String what, EnginePair ours, EnginePair theirs) throws Exception {
-        List<Long> adopted = new ArrayList<>();
-        List<Long> plain = new ArrayList<>();
-        for (int turn = 0; turn < TURNS; turn++) {
-            adopted.add(commitsPerSecond(ours));
-            plain.add(commitsPerSecond(theirs));
+        BenchmarkComparison commits =
+                new BenchmarkComparison(what + ": commits per second", "the engine's own");
+        for (int run = 0; run < BenchmarkComparison.RUNS; run++) {
+            commits.add(commitsPerSecond(ours), commitsPerSecond(theirs));
         }
         assertEquals(ReplicationMode.SYNCHRONOUS, ours.alpha.engine.observe().replication());
-        Collections.sort(adopted);
-        Collections.sort(plain);
-        long median = adopted.get(TURNS / 2);
-        long reference = plain.get(TURNS / 2);
-        System.out.printf(
-                Locale.ROOT,
-                "%s: adopted %d, plain %d commits/s, ratio %.2f%n",
-                what,
-                median,
-                reference,
-                (double) median / reference);
+        System.out.println(commits);
     }
 
     private long commitsPerSecond(EnginePair pair) throws Exception {

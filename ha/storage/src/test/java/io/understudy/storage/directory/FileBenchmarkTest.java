@@ -2,6 +2,7 @@ package io.understudy.storage.directory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.testsupport.BenchmarkComparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicates a large tree between two processes with 32 MB of heap, and times it beside rsync. */
@@ -16,29 +18,29 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 class FileBenchmarkTest {
 
-    private static final int FILES = 100_000;
+    private static final int FILES_PER_RUN = 20_000;
 
     @TempDir Path directory;
 
+    private int additions;
+
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
-    void manyFilesAndALargeOneFitIntoASmallHeap() throws Exception {
-        Path source = Files.createDirectories(directory.resolve("alpha/site"));
-        writeSmallFiles(source);
+    void manyFilesAndALargeOneFitIntoASmallHeap() throws Throwable {
+        Files.createDirectories(directory.resolve("alpha/site"));
         int port = TestNode.freePort();
         Process standby = TestNode.startProcess(directory.resolve("beta"), port, 0, "standby");
         Process active = null;
         try {
             assertEquals("ready", standby.inputReader().readLine());
-            Trees.sh(directory, "sync -f .");
-            long began = System.nanoTime();
             active = TestNode.startProcess(directory.resolve("alpha"), 0, port, "active");
             assertEquals("ready", active.inputReader().readLine());
-            compare("100,000 files of 1 KB", active, began);
-            compare("no change", active, System.nanoTime());
-            Trees.sh(directory, "head -c 2G /dev/urandom > large; sync -f .; sleep 2");
-            Files.move(directory.resolve("large"), source.resolve("large"));
-            compare("a file of 2 GB", active, System.nanoTime());
+            measure("20,000 new files of 1 KB", active, FileBenchmarkTest::writeSmallFiles);
+            measure("no change among 100,000 files", active, added -> {});
+            measure(
+                    "a file of 500 MB",
+                    active,
+                    added -> Trees.sh(directory, "head -c 500M /dev/urandom > added"));
             Trees.sh(directory, "diff -r -x .understudy alpha/site beta/site");
         } finally {
             standby.destroyForcibly().waitFor();
@@ -49,13 +51,13 @@ class FileBenchmarkTest {
         Trees.sh(directory, "rm -r alpha beta rsync");
     }
 
-    private static void writeSmallFiles(Path source) throws Exception {
+    private static void writeSmallFiles(Path tree) throws Exception {
         Random random = new Random(1);
         byte[] content = new byte[1024];
-        for (int i = 0; i < FILES; i++) {
-            Path parent = source.resolve("d" + i / 100);
+        for (int i = 0; i < FILES_PER_RUN; i++) {
+            Path parent = tree.resolve("d" + i / 100);
             if (i % 100 == 0) {
-                Files.createDirectory(parent);
+                Files.createDirectories(parent);
             }
             random.nextBytes(content);
             Files.write(parent.resolve("f" + i), content);
@@ -64,15 +66,25 @@ class FileBenchmarkTest {
 
     /**
      * rsync syncs once at its end, so unlike ours its files are not safe from a power cut before.
+     *
+     * @param prepare creates what a run adds to the tree, if anything
      */
-    private void compare(String what, Process active, long began) throws Exception {
-        active.getOutputStream().write('\n');
-        active.getOutputStream().flush();
-        assertEquals("synced", active.inputReader().readLine());
-        long ours = System.nanoTime();
-        Trees.sh(directory, "rsync -a --exclude /.understudy alpha/site/ rsync; sync -f .");
-        System.out.printf(
-                "%s: %.1f s; rsync %.1f s%n",
-                what, (ours - began) / 1e9, (System.nanoTime() - ours) / 1e9);
+    private void measure(String what, Process active, ThrowingConsumer<Path> prepare)
+            throws Throwable {
+        BenchmarkComparison seconds = new BenchmarkComparison(what + ": seconds", "rsync");
+        Path added = directory.resolve("added");
+        for (int run = 0; run < BenchmarkComparison.RUNS; run++) {
+            prepare.accept(added);
+            Trees.sh(directory, "sync -f .; sleep 2");
+            long began = System.nanoTime();
+            if (Files.exists(added)) {
+                Files.move(added, directory.resolve("alpha/site/" + ++additions));
+            }
+            TestNode.sync(active);
+            long ours = System.nanoTime();
+            Trees.sh(directory, "rsync -a --exclude /.understudy alpha/site/ rsync; sync -f .");
+            seconds.add((ours - began) / 1e9, (System.nanoTime() - ours) / 1e9);
+        }
+        System.out.println(seconds);
     }
 }

@@ -101,6 +101,10 @@ public final class NodeFile {
         KEYS.put(key, new Key(usual, usual, value));
     }
 
+    static Set<String> keys() {
+        return Set.copyOf(KEYS.keySet());
+    }
+
     /**
      * Lays the environment over the properties: for each key of a node file the first of {@code
      * node.name}, {@code node_name} and {@code NODE_NAME} that the environment holds wins over the

@@ -3,7 +3,6 @@ package io.understudy.core.config.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,10 +34,8 @@ class NodeFilePageTest {
     }
 
     @Test
-    void thePageListsEveryKey() throws ReflectiveOperationException {
-        Field declared = NodeFile.class.getDeclaredField("KEYS");
-        declared.setAccessible(true);
-        assertEquals(((Map<?, ?>) declared.get(null)).keySet(), listed.keySet());
+    void thePageListsEveryKey() {
+        assertEquals(NodeFile.keys(), listed.keySet());
     }
 
     @Test
