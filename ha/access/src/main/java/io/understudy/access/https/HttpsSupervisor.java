@@ -71,6 +71,7 @@ public final class HttpsSupervisor implements AutoCloseable {
     private List<String> names;
     private Optional<X509Certificate> shown = Optional.empty();
     private volatile String lastError = "";
+    private boolean opened;
     private boolean waiting;
     private int alone;
     private volatile String refused = "";
@@ -355,11 +356,15 @@ public final class HttpsSupervisor implements AutoCloseable {
             return;
         }
         int port = node.node().httpsPort();
-        if (shown.isEmpty()) {
+        InetSocketAddress here = new InetSocketAddress(node.node().address(), port);
+        if (!opened) {
             tryPort(port);
         }
-        listener.reopen();
-        InetSocketAddress here = new InetSocketAddress(node.node().address(), port);
+        // After a timeout, the port belongs to this node's listener, which may answer by now.
+        if (!opened || !shows(here, certificate)) {
+            opened = true;
+            listener.reopen();
+        }
         long deadline = node.nanos().getAsLong() + OPEN_LIMIT.toNanos();
         while (!shows(here, certificate)) {
             if (node.nanos().getAsLong() > deadline) {

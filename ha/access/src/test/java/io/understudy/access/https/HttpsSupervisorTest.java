@@ -2,6 +2,7 @@ package io.understudy.access.https;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -61,6 +62,10 @@ class HttpsSupervisorTest {
     private final ResourceStack resources = new ResourceStack();
     private volatile Instant now = Instant.parse("2027-03-01T12:00:00Z");
     private volatile HttpsServer listener;
+
+    /** The listener takes the port without answering, and time passes faster. */
+    private volatile boolean late;
+
     private Callable<List<Fault>> check;
     private Runnable recheck;
 
@@ -91,6 +96,22 @@ class HttpsSupervisorTest {
         awaitFaults("HTTPS_OWN_REFUSED");
         new HttpsFiles(data).own(Optional.empty());
         awaitFaults();
+    }
+
+    @Test
+    void aListenerThatAnswersLateEndsTheFault() throws Exception {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+            port = free.getLocalPort();
+        }
+        late = true;
+        start(port);
+        awaitFaults("HTTPS_FAILED");
+
+        HttpsServer first = listener;
+        first.start();
+        awaitFaults();
+        assertSame(first, listener, "the listener was not opened again");
     }
 
     private Instant installCertificate() throws Exception {
@@ -162,7 +183,8 @@ class HttpsSupervisorTest {
                             case "others" -> Map.of();
                             case "isRemoved" -> false;
                             case "wall" -> Clock.fixed(now, ZoneOffset.UTC);
-                            case "nanos" -> (LongSupplier) System::nanoTime;
+                            case "nanos" ->
+                                    (LongSupplier) () -> System.nanoTime() * (late ? 100 : 1);
                             case "checks" -> (AlarmChecks) (name, interval, body) -> check = body;
                             case "whenConfigured" -> {
                                 recheck = (Runnable) arguments[0];
@@ -190,9 +212,11 @@ class HttpsSupervisorTest {
                     password);
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(keys.getKeyManagers(), null, null);
-            listener = HttpsServer.create(new InetSocketAddress(HOST, port), 1);
+            listener = HttpsServer.create(new InetSocketAddress(HOST, port), 16);
             listener.setHttpsConfigurator(new HttpsConfigurator(tls));
-            listener.start();
+            if (!late) {
+                listener.start();
+            }
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
         }
