@@ -51,6 +51,7 @@ class PresenceGuideIT {
         ChatSite site = new ChatSite(directory);
         hosts.lab().asClient(() -> chat(site));
         assertCutLinkIsReported(pair);
+        hosts.type(Layout.ALPHA, "understudy disable presence --yes");
     }
 
     /** The firewall rules are those of beta's own network namespace. */

@@ -49,5 +49,6 @@ class ServicesGuideIT {
                         .get("managed")
                         .asBoolean());
         assertEquals(authority.get(), hosts.type(Layout.BETA, AUTHORITY));
+        hosts.type(Layout.ALPHA, "understudy disable licences --yes");
     }
 }
