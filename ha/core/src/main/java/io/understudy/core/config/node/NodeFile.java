@@ -12,6 +12,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class NodeFile {
     }
 
     static Set<String> keys() {
-        return Set.copyOf(KEYS.keySet());
+        return Collections.unmodifiableSet(KEYS.keySet());
     }
 
     /**
@@ -114,7 +115,7 @@ public final class NodeFile {
     public static Map<String, String> overlay(
             Map<String, String> properties, Map<String, String> environment) {
         Map<String, String> result = new TreeMap<>(properties);
-        for (String key : KEYS.keySet()) {
+        for (String key : keys()) {
             String underscored = key.replaceAll("[^A-Za-z0-9]", "_");
             for (String name : List.of(key, underscored, underscored.toUpperCase(Locale.ROOT))) {
                 String value = environment.get(name);
@@ -167,7 +168,7 @@ public final class NodeFile {
     private Checked<NodeConfiguration> read() {
         for (String key : given.keySet()) {
             if (!KEYS.containsKey(key)) {
-                problems.add(ConfigSyntax.unknown(key, key, KEYS.keySet()));
+                problems.add(ConfigSyntax.unknown(key, key, keys()));
             }
         }
         given.replaceAll(this::withoutComment);
