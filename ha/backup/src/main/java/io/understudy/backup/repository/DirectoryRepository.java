@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -62,7 +63,7 @@ public record DirectoryRepository(Path root) implements Repository {
             throw BackupException.noSpace(root, Files.size(source) + RESERVE_BYTES, usable);
         }
         Path file = root.resolve(name);
-        DurableFile.makeDirectories(file.getParent());
+        makeBelowRoot(file.getParent());
         try (FileChannel channel =
                 FileChannel.open(
                         file,
@@ -78,6 +79,22 @@ public record DirectoryRepository(Path root) implements Repository {
                     Phrase.of("backup.read-back-differs", file),
                     Phrase.of("backup.fix-and-repeat"));
         }
+    }
+
+    /** Never creates the root: a share that has just vanished must not become a local directory. */
+    private void makeBelowRoot(Path directory) throws IOException {
+        if (directory.equals(root) || Files.isDirectory(directory)) {
+            return;
+        }
+        makeBelowRoot(directory.getParent());
+        try {
+            Files.createDirectory(directory);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(directory)) {
+                throw e;
+            }
+        }
+        DurableFile.syncDirectory(directory.getParent());
     }
 
     @Override
