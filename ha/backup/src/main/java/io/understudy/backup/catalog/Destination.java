@@ -68,7 +68,7 @@ public final class Destination {
      * @param setup records of another setup do not count; empty for any
      */
     public boolean isReplaced(String setup) throws IOException {
-        Optional<Seen> seen = seen().filter(one -> setup.isEmpty() || one.setup().equals(setup));
+        Optional<Seen> seen = seen(setup);
         if (seen.isEmpty()) {
             return false;
         }
@@ -78,8 +78,20 @@ public final class Destination {
                 : !Files.exists(path.resolve(MARKER));
     }
 
-    /** Accepts the directory as it is now, and creates it if necessary. */
+    /** Returns whether the node has a record of this setup that a new mount has not outdated. */
+    public boolean isAccepted(String setup) throws IOException {
+        Optional<Seen> seen = seen(setup);
+        return seen.isPresent() && (seen.get().mounted() || !isMounted());
+    }
+
+    /**
+     * Accepts the directory as it is now, and creates it if necessary. Does nothing if it was
+     * accepted before, because its share may have vanished since the caller's check.
+     */
     public void accept(String setup) throws IOException {
+        if (isAccepted(setup)) {
+            return;
+        }
         boolean mounted = isMounted();
         if (!mounted && path.startsWith(data)) {
             // The node's own directories may be deleted, and are created again.
@@ -93,13 +105,10 @@ public final class Destination {
         } catch (FileAlreadyExistsException marked) {
             // By an earlier backup, the other node or another cluster.
         }
-        Optional<Seen> before = seen();
-        String known = setup.isEmpty() ? before.map(Seen::setup).orElse("") : setup;
-        Seen now = new Seen(path.toString(), known, mounted);
-        if (!before.equals(Optional.of(now))) {
-            DurableFile.makeDirectories(recordFile().getParent());
-            DurableFile.replace(recordFile(), PeerJson.write(now));
-        }
+        String known = setup.isEmpty() ? seen("").map(Seen::setup).orElse("") : setup;
+        DurableFile.makeDirectories(recordFile().getParent());
+        DurableFile.replace(
+                recordFile(), PeerJson.write(new Seen(path.toString(), known, mounted)));
     }
 
     /** Creates the directory, for its owner only, unless it exists. */
@@ -110,9 +119,11 @@ public final class Destination {
         }
     }
 
-    private Optional<Seen> seen() throws IOException {
-        return Files.exists(recordFile())
-                ? Optional.ofNullable(PeerJson.read(Files.readAllBytes(recordFile()), Seen.class))
-                : Optional.empty();
+    private Optional<Seen> seen(String setup) throws IOException {
+        if (!Files.exists(recordFile())) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(PeerJson.read(Files.readAllBytes(recordFile()), Seen.class))
+                .filter(seen -> setup.isEmpty() || seen.setup().equals(setup));
     }
 }

@@ -109,13 +109,12 @@ final class ArchiveDirectory implements ArchiveLocation {
 
     /** Tests a directory that an operator chooses, and describes it for the other nodes. */
     BackupPlan.Setup setUp() throws IOException {
+        destination.create();
         requireWritable();
         return new BackupPlan.Setup(UUID.randomUUID().toString(), destination.isMounted());
     }
 
-    /** Creates the directory if necessary, and a file in it for a moment. */
     private void requireWritable() throws IOException {
-        destination.create();
         Files.delete(Files.createTempFile(path, ".understudy-", ".test"));
     }
 
@@ -139,6 +138,9 @@ final class ArchiveDirectory implements ArchiveLocation {
     /** Writes an archive durably under its temporary name. */
     void write(String name, EntryWriter.Content content, LongConsumer progress) throws IOException {
         requireUnchanged();
+        if (!destination.isAccepted(setup.id())) {
+            destination.create();
+        }
         requireWritable();
         destination.accept(setup.id());
         discardPartials();
@@ -151,6 +153,8 @@ final class ArchiveDirectory implements ArchiveLocation {
             content.writeTo(new BufferedOutputStream(new Output(channel, store, progress)));
             channel.force(true);
         }
+        // If the share vanished after the first check, the archive is on the local disk.
+        requireUnchanged();
     }
 
     /** Syncs as it goes: a large backlog of dirty pages would stall the ledger's own syncs. */
