@@ -138,6 +138,17 @@ class TestSelectionTest {
     }
 
     @Test
+    void theManualListsNoOtherClassInTheSafetySet() throws IOException {
+        String manual = Files.readString(ROOT.resolve("docs/internals/testing.md"));
+        String table =
+                manual.substring(manual.indexOf("### Safety set"), manual.indexOf("### Shards"));
+
+        assertEquals(
+                names(source -> source.tags().contains("safety")),
+                names(source -> table.contains("| `" + source.simpleName() + "` |")));
+    }
+
+    @Test
     void eachRecordedDurationIsOfAnExistingClass() throws IOException {
         List<String> classes = names(Source::hasTestName);
 
