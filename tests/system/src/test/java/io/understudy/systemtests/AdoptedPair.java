@@ -31,6 +31,8 @@ abstract class AdoptedPair {
         pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
         pair.typeSetup(BETA, "understudy join CODE");
         pair.awaitSetup();
+        // Setup waits for beta's heartbeat; its REST interface answers some seconds later.
+        pair.awaitOutput(BETA, "curl -s http://10.77.0.2:8080/health/ready", "understudy-ready");
     }
 
     /** Returns checksum and name of each file. */

@@ -57,7 +57,7 @@ class HostProceduresGuideIT {
             hosts = booted;
             site = QuickStart.follow(hosts);
             pair = site.pair();
-            assertEquals(ALPHA, site.awaitRedundancy());
+            site.bringHome();
             try (WriteLoad load = site.startWriting()) {
                 replaceAlpha(load);
                 updateJavaAndRebootAlpha();

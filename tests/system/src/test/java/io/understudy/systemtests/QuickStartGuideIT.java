@@ -66,7 +66,7 @@ class QuickStartGuideIT {
     }
 
     private void loseTheActiveHost(WriteLoad load) throws IOException {
-        assertEquals(ALPHA, site.awaitRedundancy());
+        site.bringHome();
         RadiusLogins logins = RadiusLogins.start(site.pair());
         long began = System.nanoTime();
 
@@ -101,7 +101,7 @@ class QuickStartGuideIT {
         hosts.type(BETA, "understudy join " + hosts.awaitCode(ALPHA));
         restore.join();
 
-        assertEquals(ALPHA, site.awaitRedundancy());
+        site.bringHome();
         site.pair().switchOver("radius");
         load.awaitWrites();
         load.assertNothingLostBefore(began);

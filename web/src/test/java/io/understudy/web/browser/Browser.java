@@ -249,10 +249,10 @@ public final class Browser implements AutoCloseable {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
 
-    /** On a page that is just being left nothing holds. */
+    /** Nothing holds on a page that is being left, or that has no body yet. */
     private boolean holds(String condition) {
         try {
-            return value("Boolean(" + condition + ")").asBoolean();
+            return value("Boolean(document.body && (" + condition + "))").asBoolean();
         } catch (PageLeft left) {
             return false;
         }
