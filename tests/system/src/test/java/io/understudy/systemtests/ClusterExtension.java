@@ -35,6 +35,11 @@ final class ClusterExtension
             return cluster;
         }
 
+        /** Returns whether this cluster is the shared one, and no failure has ended it. */
+        synchronized boolean runs(Cluster other) {
+            return cluster != null && cluster == other;
+        }
+
         /** Keeps the logs and ends the cluster. */
         synchronized void abandon(String name, Throwable cause) {
             if (cluster != null) {

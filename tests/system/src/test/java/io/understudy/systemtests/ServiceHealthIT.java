@@ -3,7 +3,6 @@ package io.understudy.systemtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -42,7 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -81,8 +79,7 @@ class ServiceHealthIT {
     private static HttpServer webhook;
     private long faultAt;
 
-    @BeforeAll
-    static void startServices(Cluster shared) throws Exception {
+    private static void startServices(Cluster shared) throws Exception {
         cluster = shared;
         cluster.bringHome();
         files = cluster.layout().directory().resolve("health");
@@ -103,9 +100,10 @@ class ServiceHealthIT {
     }
 
     @AfterAll
-    static void removeServices() throws IOException {
-        if (webhook != null) {
-            webhook.stop(0);
+    static void removeServices(ClusterExtension.Shared shared) throws IOException {
+        stopWebhook();
+        if (!shared.runs(cluster)) {
+            return;
         }
         cluster.node(Layout.ALPHA).notices("{}");
         cluster.apply();
@@ -117,8 +115,11 @@ class ServiceHealthIT {
     }
 
     @BeforeEach
-    void beginHealthy(Cluster current) {
-        assertSame(cluster, current, "an earlier failure has ended this class's cluster");
+    void beginHealthy(Cluster current) throws Exception {
+        // After a failure, the next test gets a new cluster.
+        if (current != cluster) {
+            startServices(current);
+        }
         awaitHealthy();
         ALERTS.clear();
         faultAt = System.nanoTime();
@@ -131,7 +132,13 @@ class ServiceHealthIT {
 
         cluster.stop(hung);
 
-        Advice advice = Advice.await(cluster, Layout.BETA, "being restarted automatically");
+        // For a moment, beta may still list the alarm of the previous test's service.
+        Advice advice =
+                Advice.await(
+                        cluster,
+                        Layout.BETA,
+                        "restarted automatically. If it does not recover within a minute, see its log:"
+                                + " understudy log %s %s ".formatted(Layout.INSTANCE, name));
         awaitReport(name, "ALARM", "does not respond");
         assertTrue(advice.followOn(Layout.BETA).contains("Log of " + name + " on alpha"));
         Await.until("it is ended", LIMIT, () -> ProcessHandle.of(hung).isEmpty());
@@ -677,7 +684,15 @@ class ServiceHealthIT {
                 .replace("    databases:\n", services + "    databases:\n");
     }
 
+    private static void stopWebhook() {
+        if (webhook != null) {
+            webhook.stop(0);
+            webhook = null;
+        }
+    }
+
     private static void startWebhook() throws IOException {
+        stopWebhook();
         webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         webhook.createContext(
                 "/",
