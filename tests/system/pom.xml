@@ -175,6 +175,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Clusters and packages use Maven's JDK. Failsafe would pass on that of -Djvm. -->
+          <environmentVariables><JAVA_HOME>${java.home}</JAVA_HOME></environmentVariables>
           <systemPropertyVariables>
             <understudy.home>${maven.multiModuleProjectDirectory}/target/dist</understudy.home>
             <understudy.payara-server>${project.build.directory}/payara6</understudy.payara-server>

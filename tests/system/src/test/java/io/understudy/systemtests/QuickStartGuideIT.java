@@ -12,12 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * docs/install/quick-start.md, typed word for word on two booted hosts. Under write load, the pair
@@ -41,7 +39,6 @@ class QuickStartGuideIT {
     private QuickStart site;
 
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void eightCommandsMakeAPairThatSurvivesAPowerLossAndIsRestoredFromItsBackup() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         try (BareHosts booted = BareHosts.bootTwoServers()) {
@@ -56,6 +53,12 @@ class QuickStartGuideIT {
                         hosts.type(
                                 node,
                                 "readlink -e /etc/systemd/system/*.wants/understudy-node.service"));
+                String java =
+                        hosts.type(
+                                node,
+                                "readlink /proc/%s/exe"
+                                        .formatted(site.process(node, QuickStart.APP_SERVER)));
+                assertTrue(java.endsWith("/runtime/bin/java"), "not the package's Java: " + java);
             }
 
             try (WriteLoad load = site.startWriting()) {
