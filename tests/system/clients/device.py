@@ -9,6 +9,7 @@ import slixmpp
 from slixmpp.exceptions import XMPPError
 
 STANZA_ID = "{urn:xmpp:sid:0}stanza-id"
+LOGIN_SECONDS = 20
 host, port, domain, user, resource, room = sys.argv[1:7]
 
 
@@ -23,6 +24,9 @@ class Device(slixmpp.ClientXMPP):
             self.register_plugin("xep_" + number)
         self.register_plugin("xep_0198", {"window": 1})
         self.register_plugin("xep_0199", {"keepalive": True, "interval": 1, "timeout": 30})
+        self.add_event_handler("connected", self.on_connected)
+        for event in ("session_start", "session_resumed", "disconnected"):
+            self.add_event_handler(event, lambda _event: self.cancel_schedule("login"))
         self.add_event_handler("session_start", self.on_start)
         self.add_event_handler("session_resumed", self.on_resumed)
         self.add_event_handler("disconnected", self.on_disconnected)
@@ -31,6 +35,14 @@ class Device(slixmpp.ClientXMPP):
         self.add_event_handler("message_error", lambda error: print("refused", error))
         self.add_event_handler("carbon_sent", lambda copy: report(copy["carbon_sent"]))
         self.add_event_handler("carbon_received", lambda copy: report(copy["carbon_received"]))
+
+    def on_connected(self, _event):
+        # Pings begin with the session, so slixmpp would not notice that the address has moved.
+        self.schedule("login", LOGIN_SECONDS, self.on_login_timeout)
+
+    def on_login_timeout(self):
+        print("login timed out")
+        self.abort()
 
     async def on_start(self, _event):
         try:
