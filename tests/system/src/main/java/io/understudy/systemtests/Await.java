@@ -104,6 +104,11 @@ public final class Await {
         LockSupport.parkNanos(Math.max(SHORTEST_NANOS, Math.min(waited / 20, LONGEST_NANOS)));
     }
 
+    /** Lets a clean-up wait for its commands after JUnit's timeout has interrupted the test. */
+    public static void clearInterrupt() {
+        Thread.interrupted();
+    }
+
     /** Lets {@code time} pass while something is watched; not a way to wait for a condition. */
     public static void pass(Duration time) {
         long end = System.nanoTime() + time.toNanos();

@@ -477,6 +477,7 @@ public final class Cluster implements AutoCloseable {
      */
     @Override
     public void close() {
+        Await.clearInterrupt();
         if (closed) {
             return;
         }

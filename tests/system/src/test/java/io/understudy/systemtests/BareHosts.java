@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.systemtests.lab.Lab;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,10 +133,21 @@ final class BareHosts implements AutoCloseable {
     }
 
     private void destroyServers() throws IOException {
-        for (BootedHost server : booted.values()) {
-            server.close();
+        try {
+            closeAll(booted.values().iterator());
+        } finally {
+            booted.clear();
         }
-        booted.clear();
+    }
+
+    /** Closes every host, also after a failure. */
+    private static void closeAll(Iterator<? extends Closeable> hosts) throws IOException {
+        if (hosts.hasNext()) {
+            Closeable host = hosts.next();
+            try (host) {
+                closeAll(hosts);
+            }
+        }
     }
 
     /** Returns a server of {@link #bootTwoServers}, for its power and its disk. */
@@ -375,13 +388,18 @@ final class BareHosts implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        Await.clearInterrupt();
         if (!Files.exists(directory)) {
             return;
         }
-        destroyServers();
-        typedAt.values().forEach(SystemdHost::close);
-        keepLogs(directory.getFileName().toString());
-        lab.close();
+        // A lab that stayed would fail every later test, because the namespaces have fixed names.
+        try (lab) {
+            closeAll(
+                    Stream.<Closeable>concat(typedAt.values().stream(), booted.values().stream())
+                            .iterator());
+            booted.clear();
+            keepLogs(directory.getFileName().toString());
+        }
         ClusterFiles.delete(directory);
     }
 }

@@ -3,6 +3,7 @@ package io.understudy.systemtests;
 import io.understudy.systemtests.lab.Lab;
 import io.understudy.systemtests.lab.Tool;
 import io.understudy.systemtests.lab.Wires;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * A minimal Debian server in the lab, with a headless JRE. It boots and shuts down with all its
  * units, configures its own network, and has a file system of its own at /var/lib/understudy.
  */
-final class BootedHost implements AutoCloseable {
+final class BootedHost implements Closeable {
 
     /** Built by {@code bin/install-test-tools}. */
     private static final Path IMAGE = Path.of("/opt/understudy-test-tools/host-image");
@@ -65,8 +66,9 @@ final class BootedHost implements AutoCloseable {
                 LoopDisk.mount(
                         directory.resolve("data.img"), directory.resolve("data"), DATA_MEGABYTES);
         try {
+            // Without "volatile", unmounting waits until this machine's whole disk is synced.
             Tool.run(
-                    "mount -t overlay root -o lowerdir=%s,upperdir=%s,workdir=%s %s"
+                    "mount -t overlay root -o volatile,lowerdir=%s,upperdir=%s,workdir=%s %s"
                             .formatted(
                                     IMAGE,
                                     changed,

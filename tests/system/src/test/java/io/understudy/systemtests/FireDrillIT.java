@@ -13,14 +13,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -68,7 +66,6 @@ class FireDrillIT {
     @TempDir private Path offSite;
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aClusterIsRebuiltOnNewHostsFromItsBackup() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         try (GuidePair pair = GuidePair.install()) {

@@ -10,12 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The quick start's pair of the last release is upgraded by the manual, under logins and writes.
@@ -30,7 +28,6 @@ class RollingUpgradeIT {
     private static final String BUILD = "cat /usr/lib/understudy/BUILD";
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void noLoginFailsAndNoRowIsLost() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         BuiltDistribution released =

@@ -1,5 +1,6 @@
 package io.understudy.systemtests;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * copy of its files and the network of a lab's host. Or one boot of a {@link BootedHost}. Closing
  * it ends whatever runs there.
  */
-final class SystemdHost implements AutoCloseable {
+final class SystemdHost implements Closeable {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(3);

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.ClusterFiles;
 import io.understudy.systemtests.Host;
@@ -357,6 +358,7 @@ public final class Lab implements AutoCloseable {
 
     /** Keeps the logs under target/ and ends everything; for after a failure. */
     public void abandon(String name, Throwable cause) {
+        Await.clearInterrupt();
         try {
             if (cluster != null) {
                 wires.heal();
@@ -388,6 +390,7 @@ public final class Lab implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
+        Await.clearInterrupt();
         List<String> problems = new ArrayList<>();
         try {
             if (cluster != null) {

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.peers;
 
+import io.understudy.systemtests.Await;
 import io.understudy.systemtests.ClusterFiles;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Place;
@@ -103,6 +104,7 @@ final class PeerLab implements AutoCloseable {
     /** Ends whatever runs on the hosts and removes all; does nothing the second time. */
     @Override
     public void close() {
+        Await.clearInterrupt();
         if (closed.getAndSet(true)) {
             return;
         }

@@ -50,7 +50,6 @@ class ColdKillIT {
 
     @Test
     @Tag("slow")
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void threeKills() throws Exception {
         strike(EnginePair.Kind.POSTGRESQL, 3);
     }

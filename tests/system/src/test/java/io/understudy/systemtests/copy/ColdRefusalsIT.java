@@ -22,11 +22,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Sets that are damaged, foreign or locked, and disks that are full: each is refused with its
@@ -52,7 +50,6 @@ class ColdRefusalsIT {
 
     @Test
     @Tag("slow")
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void liveDataStaysAsItIs() throws Exception {
         List<EnginePair.Kind> kinds = List.of(EnginePair.Kind.POSTGRESQL);
         assumeTrue(ColdCluster.obstacle(kinds).isEmpty(), ColdCluster.obstacle(kinds));

@@ -18,11 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The eleven databases of the reference, once in PostgreSQL and once in MariaDB, each with a user
@@ -41,7 +39,6 @@ class ColdStandbyIT {
     private final List<EnginePair> pairs = new ArrayList<>();
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void allComeByScheduleAndChoicesAreHonoured() throws Exception {
         assumeTrue(ColdCluster.obstacle(KINDS).isEmpty(), ColdCluster.obstacle(KINDS));
         try {
