@@ -28,7 +28,10 @@ $1 ~ /^(passed|failed|timeout|skipped)$/ {
     count[run, $1]++
     runs[run]
     ran[step]
-    if ($1 != "passed") details[run] = details[run] sprintf("  %s: %s, %s: %s\n", $1, $2, $3, $4)
+    # Later failures of a class often follow from its first, and would push it out of a log's tail.
+    if ($1 == "passed") next
+    if (run in details) further[run]++
+    else details[run] = sprintf("  %s: %s, %s: %s\n", $1, $2, $3, $4)
 }
 
 function section(title, text) {
@@ -36,6 +39,7 @@ function section(title, text) {
 }
 
 END {
+    for (run in further) details[run] = details[run] sprintf("    and %d more in this class\n", further[run])
     for (run in runs) {
         split(run, key, SUBSEP)
         # The retry of a class replaces its first run.

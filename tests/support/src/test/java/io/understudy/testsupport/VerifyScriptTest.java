@@ -143,6 +143,18 @@ class VerifyScriptTest {
     }
 
     @Test
+    void theReportNamesTheFirstFailureOfEachClassAndCountsTheOthers() throws Exception {
+        results(1, "failed a.TwoIT cause", "failed a.TwoIT effect", "failed a.OneTest other");
+
+        assertEquals(1, verify(), output);
+
+        assertTrue(output.contains("a.TwoIT, cause: x\n    and 1 more in this class"), output);
+        assertTrue(output.contains("a.OneTest, other"), output);
+        assertFalse(output.contains("effect"), output);
+        assertTrue(output.contains("3 failed"), output);
+    }
+
+    @Test
     void aSecondTimeoutFails() throws Exception {
         results(1, "timeout a.TwoIT");
         results(2, "timeout a.TwoIT");
