@@ -18,6 +18,7 @@ import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PathState;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.testsupport.PausableClock;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -62,7 +63,7 @@ class DirectLinkTest {
                         "0.1.0",
                         Timers.FAST,
                         peer -> CompletableFuture.completedFuture(Optional.empty()),
-                        System::nanoTime);
+                        new PausableClock(Timers.FAST.heartbeatInterval()));
         open.add(heartbeat);
         if (node.name().equals(ALPHA)) {
             heartbeat.listen(

@@ -17,6 +17,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.Path;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.testsupport.PausableClock;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -105,7 +106,7 @@ class HeartbeatTest {
 
         beta.nudge();
         eventually("the nudge", () -> events.contains("beta nudged"));
-        assertTrue(events.contains("beta report 7"), events.toString());
+        eventually("the report", () -> events.contains("beta report 7"));
         assertTrue(events.contains("beta runs 0.2.0"), events.toString());
     }
 
@@ -155,11 +156,14 @@ class HeartbeatTest {
 
     @Test
     void silenceIsNoticedAndARestartedPeerIsKnownAsAnotherProcess() throws IOException {
-        Heartbeat alpha = start(ALPHA, SECRET, "0.1.0", System::nanoTime);
+        PausableClock clock = new PausableClock(Timers.FAST.heartbeatInterval());
+        Heartbeat alpha = start(ALPHA, SECRET, "0.1.0", clock);
+        clock.pause();
         Heartbeat first = start(BETA, SECRET, "0.1.0", System::nanoTime);
         heard(alpha, BETA);
         long begin = System.nanoTime();
         first.close();
+        clock.resume();
         eventually("silence", () -> alpha.facts(BETA).contact() == Contact.SILENT);
         long millis = (System.nanoTime() - begin) / 1_000_000;
         assertTrue(millis >= 650, millis + " ms");

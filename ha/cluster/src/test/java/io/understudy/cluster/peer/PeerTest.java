@@ -530,7 +530,7 @@ class PeerTest {
         server.handleStream(
                 PeerEndpoint.stream("/slow-stream", Void.class),
                 (request, out) -> {
-                    for (int i = 0; i < 12; i++) {
+                    for (int i = 0; i < 60; i++) {
                         out.write(i);
                         out.flush();
                         java.util.concurrent.locks.LockSupport.parkNanos(100_000_000);
@@ -541,8 +541,8 @@ class PeerTest {
                         BETA,
                         PeerEndpoint.stream("/slow-stream", Void.class),
                         null,
-                        Duration.ofMillis(400))) {
-            assertEquals(12, in.readAllBytes().length);
+                        Duration.ofSeconds(5))) {
+            assertEquals(60, in.readAllBytes().length);
         }
     }
 

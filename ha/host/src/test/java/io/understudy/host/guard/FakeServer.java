@@ -11,12 +11,10 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
- * Speaks to the guard as the app server does: starts one child, holds a lease of 400 ms and renews
- * it every 50 ms until it is stopped or killed. Prints the child's number.
+ * Speaks to the guard as the app server does: starts one child, and renews its lease to each
+ * deadline that it reads from standard input. Prints the child's number after each renewal.
  */
 public final class FakeServer {
 
@@ -34,21 +32,23 @@ public final class FakeServer {
             if (!"ready".equals(answers.readLine())) {
                 throw new IOException("the guard is not ready");
             }
-            renew(channel);
+            BufferedReader deadlines =
+                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            String until = deadlines.readLine();
+            send(channel, "lease nms 2 " + until);
             Process child = new ProcessBuilder("sleep", "100").start();
             ProcessId id = ProcessId.of(child.pid()).orElseThrow();
             send(channel, "child nms " + id.pid() + " " + id.startTicks() + " leased");
-            System.out.println(id.pid());
-            while (true) {
-                renew(channel);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            for (; until != null; until = deadlines.readLine()) {
+                send(channel, "lease nms 2 " + until);
+                // The answer shows that the guard has read all before it.
+                send(channel, "look");
+                if (GuardSocket.VERSION.equals(answers.readLine())) {
+                    answers.readLine();
+                }
+                System.out.println(id.pid());
             }
         }
-    }
-
-    private static void renew(SocketChannel channel) throws IOException {
-        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(400);
-        send(channel, "lease nms 2 " + until);
     }
 
     private static void send(SocketChannel channel, String line) throws IOException {

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.address.WireReport;
 import io.understudy.host.port.HostPorts;
 import io.understudy.os.process.ProcessId;
+import io.understudy.testsupport.PausableClock;
 import io.understudy.testsupport.Timing;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -31,19 +31,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** With a real server process on the other end of the socket. */
 class GuardSocketTest {
 
+    private static final Duration LEASE = Duration.ofMillis(400);
+
     @TempDir private Path directory;
+    private final PausableClock clock = new PausableClock();
     private Guard guard;
     private GuardSocket socket;
     private Process server;
 
     @BeforeEach
     void open() throws IOException {
+        clock.pause();
         guard =
                 new Guard(
-                        System::nanoTime,
+                        clock,
                         new Registry(directory.resolve("processes")),
-                        HostPorts.open("test", System::nanoTime));
-        socket = new GuardSocket(guard, directory.resolve("guard.sock"), System::nanoTime);
+                        HostPorts.open("test", clock));
+        socket = new GuardSocket(guard, directory.resolve("guard.sock"), clock);
     }
 
     @AfterEach
@@ -67,6 +71,7 @@ class GuardSocketTest {
         ProcessId child = startServer();
         long began = System.nanoTime();
         new ProcessBuilder("sh", "-c", "kill -STOP " + server.pid()).start().waitFor();
+        clock.resume();
         awaitEnd(child);
         Timing.recordSince("guard kills the child of a hung server", began, Duration.ofSeconds(2));
         assertTrue(server.isAlive());
@@ -75,8 +80,14 @@ class GuardSocketTest {
     @Test
     void theChildLivesAsLongAsTheServerRenews() throws Exception {
         ProcessId child = startServer();
-        assertFalse(server.waitFor(1, TimeUnit.SECONDS));
-        assertTrue(child.isAlive());
+        for (int renewal = 0; renewal < 5; renewal++) {
+            clock.advance(LEASE.dividedBy(2));
+            assertEquals(child.pid(), renew());
+            assertFalse(server.waitFor(200, TimeUnit.MILLISECONDS));
+            assertTrue(child.isAlive());
+        }
+        clock.advance(LEASE.multipliedBy(2));
+        awaitEnd(child);
     }
 
     /** Else a node whose server ends would wait for its guard for ever. */
@@ -155,13 +166,13 @@ class GuardSocketTest {
                                 directory.resolve("guard.sock").toString())
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
-        BufferedReader lines =
-                new BufferedReader(
-                        new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
-        long pid = Long.parseLong(lines.readLine());
-        ProcessId child = ProcessId.of(pid).orElseThrow();
-        assertEquals(pid, child.pid());
-        return child;
+        return ProcessId.of(renew()).orElseThrow();
+    }
+
+    /** Returns the child's number once the guard has the renewal. */
+    private long renew() throws IOException {
+        server.outputWriter().append(clock.getAsLong() + LEASE.toNanos() + "\n").flush();
+        return Long.parseLong(server.inputReader().readLine());
     }
 
     private static void awaitEnd(ProcessId process) {

@@ -8,6 +8,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ChildKind;
 import io.understudy.os.process.ProcessId;
+import io.understudy.testsupport.PausableClock;
 import io.understudy.testsupport.Timing;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -38,6 +39,7 @@ class GuardTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     @TempDir private Path directory;
+    private final PausableClock clock = new PausableClock();
     private Guard guard;
     private final List<Process> started = new ArrayList<>();
 
@@ -45,9 +47,9 @@ class GuardTest {
     void open() {
         guard =
                 new Guard(
-                        System::nanoTime,
+                        clock,
                         new Registry(directory.resolve("processes")),
-                        HostPorts.open("test", System::nanoTime));
+                        HostPorts.open("test", clock));
     }
 
     @AfterEach
@@ -60,13 +62,15 @@ class GuardTest {
     void killsLeasedChildrenWhenTheLeaseEnds() throws Exception {
         List<Long> late = new ArrayList<>();
         for (int round = 0; round < 5; round++) {
-            long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200);
+            clock.pause();
+            long until = clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(200);
             guard.lease(NMS, until);
             Process child = sleep();
             guard.child(NMS, id(child), ChildKind.LEASED);
             assertTrue(child.isAlive());
+            clock.resume();
             child.waitFor();
-            late.add(System.nanoTime() - until);
+            late.add(clock.getAsLong() - until);
         }
         late.forEach(nanos -> assertTrue(nanos >= 0, "killed before the lease ended"));
         late.sort(Long::compare);
@@ -75,12 +79,14 @@ class GuardTest {
 
     @Test
     void sparesChildrenWhileTheLeaseIsRenewed() throws Exception {
+        clock.pause();
         Process child = sleep();
-        guard.lease(NMS, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300));
+        guard.lease(NMS, clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(300));
         guard.child(NMS, id(child), ChildKind.LEASED);
         for (int renewal = 0; renewal < 10; renewal++) {
+            clock.advance(Duration.ofMillis(200));
             assertFalse(child.waitFor(60, TimeUnit.MILLISECONDS));
-            guard.lease(NMS, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300));
+            guard.lease(NMS, clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(300));
         }
     }
 
@@ -144,20 +150,24 @@ class GuardTest {
     void aPromotedStandbyDiesWithTheLease() throws Exception {
         Process database = sleep();
         guard.child(NMS, id(database), ChildKind.BOUND);
-        guard.lease(NMS, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
+        clock.pause();
+        guard.lease(NMS, clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(200));
         guard.kind(database.pid(), ChildKind.LEASED);
         assertTrue(database.isAlive());
+        clock.resume();
         assertTrue(database.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     @Test
     void endsAServerThatHangsOverALeaseWhenAPeerAsks() throws Exception {
+        clock.pause();
         Process server = servingServer(TimeUnit.MINUTES.toNanos(1));
         Process standby = sleep();
         guard.child(RADIUS, id(standby), ChildKind.BOUND);
-        guard.lease(RADIUS, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500));
+        guard.lease(RADIUS, clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(500));
         guard.fence("beta");
         assertTrue(server.isAlive(), "it spoke a moment ago");
+        clock.resume();
         await(
                 () -> {
                     guard.fence("beta");
@@ -174,12 +184,14 @@ class GuardTest {
         Duration hangLimit = Duration.ofMillis(600);
         guard =
                 new Guard(
-                        System::nanoTime,
+                        clock,
                         new Registry(directory.resolve("processes")),
-                        HostPorts.open("test", System::nanoTime),
+                        HostPorts.open("test", clock),
                         hangLimit);
         long began = System.nanoTime();
+        clock.pause();
         Process server = servingServer(TimeUnit.MILLISECONDS.toNanos(200));
+        clock.resume();
         assertTrue(server.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
         assertTrue(System.nanoTime() - began >= hangLimit.toNanos(), "ended too early");
         assertTrue(guard.isHung());
@@ -201,9 +213,10 @@ class GuardTest {
 
     @Test
     void sparesAServerThatSpeaks() throws Exception {
+        clock.pause();
         Process server = servingServer(TimeUnit.MILLISECONDS.toNanos(400));
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
-        while (end - System.nanoTime() > 0) {
+        for (int word = 0; word < 50; word++) {
+            clock.advance(Duration.ofMillis(20));
             guard.heard();
             guard.fence("beta");
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
@@ -229,7 +242,7 @@ class GuardTest {
         guard.jvmStarted(id(server));
         guard.connectionOpened();
         guard.watchFromNow();
-        guard.lease(NMS, System.nanoTime() + leaseNanos);
+        guard.lease(NMS, clock.getAsLong() + leaseNanos);
         return server;
     }
 

@@ -1,5 +1,6 @@
 package io.understudy.host.guard;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -49,8 +50,9 @@ class GuardedMarkTest {
         ProcessBuilder builder = new ProcessBuilder("setsid", "-f", "sleep", "300").inheritIO();
         builder.environment().put(MarkedProcesses.VARIABLE, mark);
         assertEquals(0, builder.start().waitFor());
-        List<Long> found = new MarkedProcesses().with(mark);
-        assertEquals(1, found.size(), found::toString);
+        // A process shows no environment while it replaces its program.
+        List<Long> found =
+                await().until(() -> new MarkedProcesses().with(mark), all -> all.size() == 1);
         return found.get(0);
     }
 

@@ -3,11 +3,13 @@ package io.understudy.host.thread;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.testsupport.PausableClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -25,20 +27,23 @@ class CoalescedTest {
 
     @Test
     void theFirstIsDoneAtOnceAndAllThatFollowInOne() throws Exception {
+        PausableClock clock = new PausableClock();
+        clock.pause();
         AtomicInteger done = new AtomicInteger();
         Coalesced work =
                 new Coalesced(
-                        timer,
-                        Runnable::run,
-                        Duration.ofMillis(100),
-                        System::nanoTime,
-                        done::incrementAndGet);
+                        timer, Runnable::run, Duration.ofMillis(100), clock, done::incrementAndGet);
+        // The timer's only thread waits until all requests are made.
+        Semaphore asked = new Semaphore(0);
+        timer.execute(asked::acquireUninterruptibly);
         long begun = System.nanoTime();
         work.ask();
         assertEquals(1, done.get());
         for (int i = 0; i < 1000; i++) {
             work.ask();
         }
+        clock.resume();
+        asked.release();
         while (done.get() < 2 && System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(10)) {
             Thread.onSpinWait();
         }

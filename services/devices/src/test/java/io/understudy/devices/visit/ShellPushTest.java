@@ -401,7 +401,8 @@ class ShellPushTest {
         try (EmulatedComware hanging = comware();
                 EmulatedComware asking = comware()) {
             hanging.hangsAt = "display current-configuration";
-            hanging.silence = Duration.ofSeconds(3);
+            // The limit also applies to the SSH login.
+            hanging.silence = Duration.ofSeconds(15);
             hanging.start();
             asking.asksAt = "display current-configuration";
             asking.start();

@@ -90,14 +90,23 @@ class RadiusServerTest {
     @Test
     void aFloodOfOneDeviceIsCutAtItsLimit() throws Exception {
         try (RadiusHere radius = new RadiusHere(directory, POLICY, 50)) {
+            long began = System.nanoTime();
             for (int i = 0; i < 1000; i++) {
                 radius.send(login(true, "user" + i, "x"));
             }
             int answers = 0;
-            while (radius.answer().isPresent()) {
-                answers++;
+            long millis = 0;
+            for (int silences = 0; silences < (answers < 50 ? 30 : 1); ) {
+                if (radius.answer().isPresent()) {
+                    answers++;
+                    millis = (System.nanoTime() - began) / 1_000_000;
+                } else {
+                    silences++;
+                }
             }
-            assertTrue(answers >= 50 && answers <= 150, answers + " answers");
+
+            // The limit is per second, so a slow host may answer more.
+            assertTrue(answers >= 50 && answers <= 150 + millis / 20, answers + " answers");
             assertTrue(radius.ask(login(true, "alice", "right")).isPresent());
         }
     }
