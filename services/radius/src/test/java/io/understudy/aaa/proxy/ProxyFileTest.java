@@ -30,6 +30,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The proxy file, and the routing that follows from it. */
 class ProxyFileTest {
 
+    /** Only a host with FreeRADIUS knows it by name. */
+    private static final String PROXY_STATE = "Attr-33";
+
     private static final String FILE =
             """
             local-realms: [Campus.test]
@@ -122,7 +125,7 @@ class ProxyFileTest {
             throws IOException {
         ProxySettings settings =
                 read(FILE.replace("[a, b]", "[a, b]" + (key == null ? "" : ", " + key)), federated);
-        List<String> needed = List.of("User-Name", "State", "Proxy-State", "Acct-Session-Id");
+        List<String> needed = List.of("User-Name", "State", PROXY_STATE, "Acct-Session-Id");
         List<String> local =
                 List.of(
                         "Calling-Station-Id",
@@ -136,7 +139,7 @@ class ProxyFileTest {
                         Packet.ACCESS_REQUEST,
                         1,
                         new byte[20],
-                        all.stream().map(name -> Dictionary.parse(name, "x")).toList());
+                        all.stream().map(name -> Dictionary.parse(name, "0x01")).toList());
 
         assertEquals(warned, !settings.warnings().isEmpty());
         assertEquals(accounting, settings.routes().get("*").accounting());
@@ -150,7 +153,11 @@ class ProxyFileTest {
 
     private static List<String> forwarded(Packet request, ProxySettings.Route route) {
         return ProxyAttributes.ofRequest(request, route, Optional.empty()).stream()
-                .map(one -> Dictionary.find(one).orElseThrow().name())
+                .map(
+                        one ->
+                                one.type() == Attribute.PROXY_STATE
+                                        ? PROXY_STATE
+                                        : Dictionary.find(one).orElseThrow().name())
                 .toList();
     }
 
