@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.aaa.packet.Attribute;
@@ -132,6 +133,13 @@ class ServersWithDatabaseTest {
             socket.setSoTimeout(250);
         }
 
+        void awaitAccepted(String user) {
+            for (int port : new int[] {ports[0], ports[2]}) {
+                await().atMost(LIMIT, TimeUnit.NANOSECONDS)
+                        .until(() -> login(user, "right", port).code() == Packet.ACCESS_ACCEPT);
+            }
+        }
+
         Packet ask(byte[] request, int... servers) throws Exception {
             long end = System.nanoTime() + LIMIT;
             for (int i = 0; System.nanoTime() < end; i++) {
@@ -224,11 +232,12 @@ class ServersWithDatabaseTest {
                         + " ('alice', 'Shell-Command', '+=', 'allow show *')");
         until("1", "SELECT count(*) FROM nas WHERE secret LIKE 'sealed:1:%'");
         try (Device device = new Device(1)) {
-            int code = 0;
-            long end = System.nanoTime() + LIMIT;
-            while (code != Packet.ACCESS_ACCEPT && System.nanoTime() < end) {
-                code = device.login("alice", "right", ports[0]).code();
-            }
+            device.awaitAccepted("alice");
+            // A server uses a change before it saves it, but saves it before it reads the next.
+            postgres.query(
+                    "INSERT INTO radcheck (username, attribute, op, value)"
+                            + " VALUES ('bob', 'Cleartext-Password', ':=', 'right')");
+            device.awaitAccepted("bob");
             until("t", "SELECT count(*) > 0 FROM radpostauth WHERE reply = 'Access-Accept'");
             postgres.kill();
             assertEquals(Packet.ACCESS_ACCEPT, device.login("alice", "right", ports[0]).code());
