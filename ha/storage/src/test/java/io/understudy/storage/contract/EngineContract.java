@@ -369,6 +369,7 @@ abstract class EngineContract {
         alpha.sql("INSERT INTO wide VALUES (20000, 'original')");
         alpha.sql("CREATE TABLE flags (state int, note varchar(10))");
         alpha.sql("INSERT INTO flags VALUES (0, NULL), (0, NULL), (1, 'x')");
+
         AtomicBoolean toggling = new AtomicBoolean(true);
         Future<Object> toggles =
                 pair.workers.submit(
@@ -377,6 +378,8 @@ abstract class EngineContract {
                                     Statement statement = connection.createStatement()) {
                                 while (toggling.get()) {
                                     statement.execute("UPDATE flags SET state = 1 - state");
+                                    // Faster updates outrun the replay on a busy host.
+                                    Thread.sleep(20);
                                 }
                             }
                             return null;

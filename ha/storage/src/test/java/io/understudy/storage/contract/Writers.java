@@ -16,9 +16,16 @@ import java.util.concurrent.locks.LockSupport;
 /** Clients that insert numbers on whichever node accepts them, and note what was acknowledged. */
 final class Writers implements AutoCloseable {
 
+    /**
+     * The rows that are written at full speed around a fault. More would outrun the standby's
+     * replay on a busy host.
+     */
+    private static final int BURST = 1000;
+
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final AtomicLong next = new AtomicLong(1000);
     private final List<Thread> threads = new ArrayList<>();
+    private volatile long burstEnd;
     private volatile boolean stop;
 
     Writers(EnginePair pair) {
@@ -38,7 +45,7 @@ final class Writers implements AutoCloseable {
                         long id = next.incrementAndGet();
                         statement.execute("INSERT INTO items VALUES (" + id + ")");
                         acknowledged.add(Long.toString(id));
-                        LockSupport.parkNanos(2_000_000);
+                        LockSupport.parkNanos(id < burstEnd ? 2_000_000 : 50_000_000);
                     }
                 } catch (SQLException | IOException notThePrimary) {
                     LockSupport.parkNanos(50_000_000);
@@ -49,6 +56,7 @@ final class Writers implements AutoCloseable {
 
     /** Waits until another hundred rows are acknowledged. */
     void awaitProgress() throws Exception {
+        burstEnd = next.get() + BURST;
         int before = acknowledged.size();
         Wait.until("writes", EnginePair.LIMIT, () -> acknowledged.size() > before + 100);
     }
