@@ -33,6 +33,7 @@ final class Demo {
             Set.of("NORMAL", "IDLE", "FAILED_OVER", "RUNNING_IN_BACKUP_MODE");
 
     private static final int LAST_LINES = 5;
+    private static final int PROGRESS_SECONDS = 10;
     private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -42,6 +43,8 @@ final class Demo {
     private final NodeClient client;
     private Closeable announced;
     private String lastRefusal = "";
+    private String shownStage = "";
+    private long shownSeconds;
     private volatile boolean stopping;
 
     Demo(DemoLayout layout, Distribution distribution, Console console) {
@@ -103,6 +106,7 @@ final class Demo {
         long began = System.nanoTime();
         StartupProgress progress = new StartupProgress(began);
         boolean applied = false;
+        String stage = "demo.progress.servers";
         while (!progress.hasStalled(System.nanoTime())) {
             checkMembers();
             if (stopping) {
@@ -112,6 +116,7 @@ final class Demo {
                 applied = applied || apply();
                 ClusterView view = view();
                 recordProgress(view, progress);
+                stage = stageOf(view);
                 Optional<EndedCommand> ended = EndedCommand.in(view);
                 if (ended.isPresent()) {
                     throw failure(ended.get());
@@ -126,6 +131,7 @@ final class Demo {
                 lastRefusal = notYet.getMessage();
                 members.forEach(member -> member.recordBoot(progress));
             }
+            showProgress(stage, began);
             LockSupport.parkNanos(LOOK_NANOS);
         }
         throw console.failure(
@@ -134,6 +140,24 @@ final class Demo {
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
                 lastRefusal,
                 layout.directory());
+    }
+
+    private static String stageOf(ClusterView view) {
+        List<ClusterView.Instance> instances =
+                view.groups().stream().flatMap(g -> g.instances().stream()).toList();
+        return !instances.isEmpty() && instances.stream().allMatch(one -> one.active() != null)
+                ? "demo.progress.standby"
+                : "demo.progress.services";
+    }
+
+    /** Prints each new stage, and repeats one that lasts. */
+    private void showProgress(String stage, long began) {
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
+        if (!stage.equals(shownStage) || seconds - shownSeconds >= PROGRESS_SECONDS) {
+            console.say(stage, seconds);
+            shownStage = stage;
+            shownSeconds = seconds;
+        }
     }
 
     private void recordProgress(ClusterView view, StartupProgress progress) {
