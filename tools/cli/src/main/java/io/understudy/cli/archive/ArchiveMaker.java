@@ -135,6 +135,8 @@ public final class ArchiveMaker implements AutoCloseable {
             Files.deleteIfExists(fresh);
             List<String> options = new ArrayList<>();
             options.add("-Xshare:dump");
+            // By default a dump only interprets, and it searches hundreds of jars for each class.
+            options.addAll(List.of("-Xmixed", "-XX:TieredStopAtLevel=1"));
             options.add("-Xmx256m");
             options.add("-Xlog:disable");
             options.add("-XX:SharedClassListFile=" + classes);

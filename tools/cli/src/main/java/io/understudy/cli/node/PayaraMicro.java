@@ -55,6 +55,7 @@ final class PayaraMicro implements AppServer {
         command.addAll(ServerCommand.COLLECTOR);
         // The maximum is generous, because a full heap stops all threads.
         command.addAll(List.of("-Xms192m", "-Xmx512m"));
+        command.add("-Dorg.jboss.weld.xml.disableValidating=true");
         command.addAll(parts.nodeOptions(run, "", Distribution.payaraMajor()));
         command.addAll(options);
         responder.ifPresent(open -> command.add(open.option()));
@@ -107,6 +108,10 @@ final class PayaraMicro implements AppServer {
                         // Looks every two seconds whether an application's files were replaced.
                         "set configs.config.server-config.admin-service.das-config"
                                 + ".dynamic-reload-enabled=false",
+                        // The descriptors are the build's own, and the Arquillian tests validate
+                        // them.
+                        "set configs.config.server-config.admin-service.das-config"
+                                + ".deploy-xml-validation=none",
                         "set resources.jdbc-connection-pool.H2Pool.property.URL="
                                 + JobRepository.URL));
         return Files.write(run.resolve("boot.txt"), settings);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.jar.Attributes;
@@ -56,7 +57,8 @@ public final class ServerJars {
     }
 
     /**
-     * @param nodeJars come after the app server's own, as they would in the WAR
+     * @param nodeJars come after the app server's own, as they would in the WAR; except
+     *     Understudy's, whose classes no other jar has
      */
     static void unpack(Path delivered, Path directory, List<String> nodeJars) throws IOException {
         Files.createDirectories(directory);
@@ -78,6 +80,8 @@ public final class ServerJars {
             }
             inner.sort(null);
             nodeJars.forEach(name -> inner.add("../" + NodeJars.DIRECTORY + "/" + name));
+            // Deployment looks up every class that a bean refers to, in one jar after the other.
+            inner.sort(Comparator.comparing(name -> !name.contains("/understudy-")));
             Manifest manifest = new Manifest(jar.getManifest());
             Attributes main = manifest.getMainAttributes();
             main.put(Attributes.Name.MAIN_CLASS, main.getValue("Start-Class"));
