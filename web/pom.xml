@@ -300,11 +300,6 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <systemPropertyVariables>
-                <payara.micro.jar>${project.build.directory}/payara-micro.jar</payara.micro.jar>
-              </systemPropertyVariables>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -179,7 +179,6 @@
           <environmentVariables><JAVA_HOME>${java.home}</JAVA_HOME></environmentVariables>
           <systemPropertyVariables>
             <understudy.home>${maven.multiModuleProjectDirectory}/target/dist</understudy.home>
-            <understudy.payara-server>${project.build.directory}/payara6</understudy.payara-server>
           </systemPropertyVariables>
         </configuration>
         <executions>

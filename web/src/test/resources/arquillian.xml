@@ -4,7 +4,7 @@
             xsi:schemaLocation="http://jboss.org/schema/arquillian http://jboss.org/schema/arquillian/arquillian_1_0.xsd">
   <container qualifier="payara-micro" default="true">
     <configuration>
-      <property name="microJar">${payara.micro.jar}</property>
+      <property name="microJar">${user.dir}/target/payara-micro.jar</property>
       <property name="randomHttpPort">true</property>
       <property name="clusterEnabled">false</property>
       <property name="outputToConsole">false</property>

@@ -31,10 +31,12 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The finished WAR in a real Payara Micro, without a node file: what only a container can show. */
+@Tag("servers")
 @ExtendWith(ArquillianExtension.class)
 class ContainerIT {
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The file of tab-separated records from which {@code bin/verify} builds its report. */
-record ResultFile(String path) {
+public record ResultFile(String path) {
 
     private static final int MAX_FIELD_LENGTH = 300;
 
@@ -20,7 +20,7 @@ record ResultFile(String path) {
     }
 
     /** Appends a record in one write, because several JVMs share the file. */
-    void append(Object... fields) {
+    public void append(Object... fields) {
         if (path.isEmpty()) {
             return;
         }

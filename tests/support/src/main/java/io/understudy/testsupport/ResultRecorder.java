@@ -2,10 +2,11 @@ package io.understudy.testsupport;
 
 import java.net.SocketTimeoutException;
 import java.net.http.HttpTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
@@ -20,7 +21,7 @@ import org.junit.platform.launcher.TestPlan;
  * <ul>
  *   <li>{@code passed|failed|timeout|skipped CLASS TEST MESSAGE}, for each test, and for each class
  *       whose set-up or tear-down did not pass;
- *   <li>{@code class CLASS MILLISECONDS}, at the end of each top-level class.
+ *   <li>{@code class CLASS FIGURE...}, with its {@link Cost}, at the end of each top-level class.
  * </ul>
  */
 public final class ResultRecorder implements TestExecutionListener {
@@ -29,7 +30,9 @@ public final class ResultRecorder implements TestExecutionListener {
     private static final String NO_CLASS = "-";
 
     private final ResultFile file;
-    private final Map<TestIdentifier, Long> started = new ConcurrentHashMap<>();
+    private final Map<TestIdentifier, Cost> started = new ConcurrentHashMap<>();
+    private final ProcessMonitor monitor = new ProcessMonitor();
+    private volatile String lastClass = NO_CLASS;
     private volatile TestPlan plan;
 
     public ResultRecorder() {
@@ -43,12 +46,16 @@ public final class ResultRecorder implements TestExecutionListener {
     @Override
     public void testPlanExecutionStarted(TestPlan testPlan) {
         plan = testPlan;
+        if (!file.path().isEmpty()) {
+            monitor.start();
+        }
     }
 
     @Override
     public void executionStarted(TestIdentifier test) {
         if (plan.getParent(test).filter(plan.getRoots()::contains).isPresent()) {
-            started.put(test, System.nanoTime());
+            started.put(test, monitor.sample());
+            lastClass = className(test);
         }
     }
 
@@ -71,12 +78,15 @@ public final class ResultRecorder implements TestExecutionListener {
                 };
         if (test.isTest() || !status.equals("passed")) {
             String message = thrown.map(Throwable::toString).orElse("");
-            file.append(status, className(test), test.getDisplayName(), message);
+            // A shared cluster is closed after the last class, which answers for a failure there.
+            String name = test.getParentId().isEmpty() ? lastClass : className(test);
+            file.append(status, name, test.getDisplayName(), message);
         }
-        Long start = started.remove(test);
+        Cost start = started.remove(test);
         if (start != null) {
-            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-            file.append("class", className(test), millis);
+            List<Object> fields = new ArrayList<>(List.of("class", className(test)));
+            fields.addAll(monitor.sample().minus(start).figures(1));
+            file.append(fields.toArray());
         }
     }
 

@@ -2,9 +2,11 @@ package io.understudy.testsupport;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
@@ -17,8 +19,8 @@ public final class TestCache {
 
     /** Creates an entry's files. */
     @FunctionalInterface
-    interface Builder {
-        void fill(Path directory) throws IOException;
+    public interface Builder {
+        void fill(Path directory) throws IOException, InterruptedException;
     }
 
     private TestCache() {}
@@ -28,19 +30,23 @@ public final class TestCache {
         return DIRECTORY;
     }
 
-    /** Returns a complete entry. If two JVMs build it at once, the first one's is kept. */
-    static synchronized Path entry(String name, Builder builder) throws IOException {
+    /** Returns a complete entry. While one JVM builds it, the others wait. */
+    public static synchronized Path entry(String name, Builder builder) throws IOException {
         Path entry = DIRECTORY.resolve(name);
-        if (!Files.exists(entry)) {
-            Path partial = Files.createTempDirectory(DIRECTORY, name);
-            builder.fill(partial);
-            try {
+        try (FileChannel lock =
+                FileChannel.open(
+                        DIRECTORY.resolve(name + ".lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            lock.lock();
+            if (!Files.exists(entry)) {
+                Path partial = Files.createTempDirectory(DIRECTORY, name);
+                builder.fill(partial);
                 Files.move(partial, entry, StandardCopyOption.ATOMIC_MOVE);
-            } catch (IOException e) {
-                if (!Files.exists(entry)) {
-                    throw e;
-                }
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while building " + entry, e);
         }
         return entry;
     }

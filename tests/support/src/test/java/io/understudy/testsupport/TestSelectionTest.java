@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ class TestSelectionTest {
             Pattern.compile(
                     "(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest)\\b");
     private static final Set<String> TAGS =
-            Set.of("system servers full both-tiers slow safety campaign simulator".split(" "));
+            Set.of("system servers full slow safety campaign simulator".split(" "));
 
     private static final List<Source> SOURCES = new ArrayList<>();
 
@@ -64,19 +63,6 @@ class TestSelectionTest {
                 }
             }
         }
-    }
-
-    @Test
-    void eachTestClassIsInExactlyOneShard() throws Exception {
-        int count = Integer.parseInt(shards("count").get(0));
-        List<String> sharded = new ArrayList<>();
-        for (int shard = 1; shard <= count; shard++) {
-            List<String> classes = shards("list", "" + shard, "" + count);
-            assertTrue(classes.size() > 0, "shard " + shard + " is empty; split its longest class");
-            sharded.addAll(classes);
-        }
-
-        assertEquals(names(Source::hasTestName), sharded.stream().sorted().toList());
     }
 
     @Test
@@ -141,7 +127,7 @@ class TestSelectionTest {
     void theManualListsNoOtherClassInTheSafetySet() throws IOException {
         String manual = Files.readString(ROOT.resolve("docs/internals/testing.md"));
         String table =
-                manual.substring(manual.indexOf("### Safety set"), manual.indexOf("### Shards"));
+                manual.substring(manual.indexOf("### Safety set"), manual.indexOf("### Campaigns"));
 
         assertEquals(
                 names(source -> source.tags().contains("safety")),
@@ -163,14 +149,5 @@ class TestSelectionTest {
 
     private static List<String> names(Predicate<Source> condition) {
         return SOURCES.stream().filter(condition).map(Source::name).sorted().toList();
-    }
-
-    private static List<String> shards(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(ROOT + "/tests/support/shards"));
-        command.addAll(List.of(arguments));
-        Process script = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, script.waitFor(), output);
-        return output.lines().toList();
     }
 }

@@ -1,52 +1,72 @@
 package io.understudy.testsupport;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verdict of {@code bin/verify}, with a stand-in for Maven that plays back test results. */
+/**
+ * {@code bin/verify} with its runner and JUnit on a small project. A script stands in for Maven.
+ */
 class VerifyScriptTest {
 
-    /** The n-th test run reports the records in the file {@code run-n}, or fails without it. */
     private static final String MAVEN =
             """
             #!/bin/sh
             for word; do case $word in -Dunderstudy.results=*) results=${word#*=} ;; esac; done
             case $* in
                 *groups=simulator*) printf 'passed\\ta.SimulationTest\\tx\\t\\n' >>"$results" ;;
-                *understudy.results*)
-                    echo "$*" >>calls
-                    cat "run-$(grep -c . calls)" >>"$results"
-                    ;;
+                *build-classpath*) test ! -e broken ;;
             esac
             """;
+
+    /** Notes each run; {@code first} says whether it is the first one. */
+    private static final String SOURCE =
+            """
+            package a;
+            import java.nio.file.*;
+            import org.junit.jupiter.api.*;
+            final @Tag("%2$s") class %1$s {
+                @Test @DisplayName("case [1]") void test() throws Exception {
+                    Path runs = Path.of("target/runs");
+                    boolean first = !Files.readString(runs).contains("%1$s");
+                    Files.writeString(runs, "%1$s ", StandardOpenOption.APPEND);
+                    %3$s
+                }
+            }
+            """;
+
+    private static final String FAIL = "Assertions.fail(\"wrong\");";
+    private static final String TIME_OUT = "throw new java.util.concurrent.TimeoutException();";
+    private static final String DURATIONS = "tests/support/durations.txt";
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     @TempDir private Path root;
     private String output;
 
     @BeforeEach
-    void copyScripts() throws IOException {
+    void makeProject() throws IOException {
         for (String file :
                 List.of(
                         "bin/verify",
                         "bin/understudy",
                         "lint/unchecked.txt",
                         "tests/support/report.awk",
-                        "tests/support/shards",
                         "tests/support/areas.txt")) {
             Files.createDirectories(root.resolve(file).getParent());
             Files.copy(
@@ -55,181 +75,226 @@ class VerifyScriptTest {
         script("mvn", MAVEN);
         script("id", "echo 0");
         script("install-test-tools", "true");
-        script("lint", "touch linted");
-        for (String file : List.of("ejb/%s/OneTest", "ha/core/%s/TwoTest", "ha/core/%s/ZeroTest")) {
-            Path source = root.resolve(file.formatted("src/test/java/a") + ".java");
-            Files.createDirectories(source.getParent());
-            Files.writeString(source, "package a;\n");
-        }
-        Files.writeString(
-                durations(), "# seconds\na.OneTest 1500\na.TwoTest 800\na.ZeroTest 700\n");
+        script("lint", "touch target/linted");
+        write("pom.xml", "<module>ejb</module>");
+        write(".gitignore", "target/\n");
+        write(DURATIONS, "");
+        write("target/dist/.built", "");
+        write("ejb/target/runs", "");
+        write("ejb/target/classpath", CLASS_PATH);
+        write("tests/support/target/classpath", CLASS_PATH);
+    }
+
+    @Test
+    void aFailureASkipAndACrashAreNamedAndOnlyTheyAreRepeated() throws Exception {
+        add("ATest", "any", "if (first) " + FAIL);
+        add("BTest", "any", "Assumptions.assumeFalse(first);");
+        add("CTest", "any", "if (first) Runtime.getRuntime().halt(0);");
+        add("DTest", "any", "");
+        add("ETest", "full", FAIL);
+
+        verify(1, "");
+        assertShows(
+                "failed: a.ATest, case [1]",
+                "skipped: a.BTest",
+                "failed: a.CTest, its JVM",
+                "1 passed, 3 failed and 0 did not run");
+        verify(0, "--failed");
+
+        assertEquals("ATest BTest CTest DTest ATest BTest CTest ", runs());
+        verify(2, "--failed");
+    }
+
+    @Test
+    @Tag("full")
+    void aTimeoutIsRetriedOnceAndReportedAsFlaky() throws Exception {
+        add("ATest", "any", "if (first) " + TIME_OUT);
+        verify(0, "");
+        assertShows("FLAKY", "timeout: a.ATest", "Tests: 2 passed, 0 failed, 0 skipped");
+
+        add("BTest", "any", TIME_OUT);
+        add("CTest", "any", TIME_OUT + "} @Test void other() {" + FAIL);
+        verify(1, "--class BTest,CTest");
+        assertShows("and 1 more in this class", "0 passed, 2 failed and");
+        assertEquals("ATest ATest BTest CTest BTest ", runs());
+    }
+
+    @Test
+    @Tag("full")
+    void aFailedClassThatIsRenamedIsStillRepeatedAlone() throws Exception {
+        Path old = add("ATest", "any", FAIL);
+        add("BTest", "any", "");
+        verify(1, "");
+        Files.delete(old);
+        add("CTest", "any", "");
+
+        verify(0, "--failed");
+
+        assertEquals("ATest BTest CTest ", runs());
+    }
+
+    @Test
+    @Tag("full")
+    void aBrokenBuildAndARunWithoutTestsFail() throws Exception {
+        Path broken = write("broken", "");
+        verify(1, "--quick");
+        assertShows("the step tests did not run");
+        Files.delete(broken);
+        verify(1, "--failed");
+        assertShows("the step tests ran no test");
+
+        add("ATest", "any", "");
+        add("BTest", "servers", FAIL);
+        verify(0, "--failed");
+        verify(1, "--class ATest,MissingTest");
+        assertShows("no test class is named MissingTest");
+    }
+
+    @Test
+    @Tag("full")
+    void allResumesAfterAnInterruptionUnlessTheSourcesHaveChanged() throws Exception {
+        add("ATest", "any", "");
+        add("BTest", "slow", "if (first) Thread.sleep(600_000);");
+        add("CTest", "safety", FAIL);
+        add("DTest", "campaign", "");
+        commit("2027-01-01T00:00:00");
+        Process run = start("exec bin/verify --all --jobs 1");
+        await().atMost(Duration.ofMinutes(2)).until(() -> runs().contains("BTest"));
+        List<ProcessHandle> started = run.descendants().toList();
+        run.destroy();
+        awaitExit(1, run);
+        assertShows(
+                "1 passed, 0 failed and 2 did not run",
+                "Commit: " + Files.readString(root.resolve(".git/refs/heads/main")));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> started.stream().allMatch(one -> one.info().command().isEmpty()));
+
+        verify(1, "--all");
+        assertEquals("ATest BTest BTest CTest ", runs());
+
+        add("CTest", "safety", "");
+        verify(0, "--all --jobs 1");
+        assertEquals("ATest BTest BTest CTest ATest BTest CTest ", runs());
+        assertShows("with changes");
+
+        add("ETest", "slow", "");
+        verify(0, "--all --failed");
+        assertTrue(runs().endsWith(" ATest BTest CTest ETest "), runs());
+    }
+
+    @Test
+    @Tag("full")
+    void ciRunsTheSafetySetThenTheAreaThatAFileHasLeftAndNamesTheRest() throws Exception {
+        add("ATest", "full", "");
+        add("LongTest", "slow", FAIL);
+        add("RadiusTest", "full", "");
+        add("SafeTest", "full\") @Tag(\"safety", "if (first) " + FAIL);
+        write(
+                DURATIONS,
+                "a.ATest extended 1 1 0 0 0 0\na.RadiusTest extended 1 1 0 0 0 0\na.LongTest extended 9000 estimated\n");
+        Path moved = write("services/radius/notes", "text");
+        commit("2027-01-01T00:00:00");
+        Files.move(moved, root.resolve("notes.md"));
+        commit("2027-01-02T00:00:00");
+
+        verify(1, "--ci --jobs 1");
+        verify(0, "--failed");
+
+        assertEquals("SafeTest RadiusTest ATest SafeTest ", runs());
+        assertShows("runs them):\n  LongTest\n");
+        assertTrue(Files.exists(root.resolve("target/linted")));
+    }
+
+    @Test
+    @Tag("full")
+    void recordReplacesTheCostsOfTheShardOnly() throws Exception {
+        add("ATest", "full", "");
+        add("BTest", "slow", "");
+        write(DURATIONS, "a.ATest extended 900 9 9 9 9 9\na.BTest extended 800 8 8 8 8 8\n");
+
+        verify(0, "--shard 1/2 --record");
+
+        String recorded = Files.readString(root.resolve(DURATIONS));
+        assertTrue(recorded.endsWith(" 0 0 0\na.BTest extended 800 8 8 8 8 8\n"), recorded);
+        verify(1, "--shard 99/99");
+        assertShows("use fewer shards");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--shard, K/N",
+        "--shard 0/2, K/N",
+        "--shard 3/2, K/N",
+        "--shard 1/2/3, K/N",
+        "--area radios, 'aaa, devices'",
+        "--all --slow, combined",
+        "--jobs 0, number",
+        "--class, names"
+    })
+    void wrongOptionsAreRefusedBeforeTheBuild(String arguments, String hint) throws Exception {
+        verify(2, arguments);
+        assertShows(hint);
+        assertFalse(Files.exists(root.resolve("target/verify")));
+    }
+
+    private Path add(String name, String tag, String body) throws IOException {
+        Path source =
+                write("ejb/src/test/java/a/" + name + ".java", SOURCE.formatted(name, tag, body));
+        String[] options = {
+            "-proc:none",
+            "-cp",
+            CLASS_PATH,
+            "-d",
+            root + "/ejb/target/test-classes",
+            source.toString()
+        };
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
+        return source;
+    }
+
+    private Path write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        return Files.writeString(root.resolve(file), text);
     }
 
     private void script(String name, String text) throws IOException {
-        assertTrue(
-                Files.writeString(root.resolve("bin/" + name), text).toFile().setExecutable(true));
+        assertTrue(write("bin/" + name, text).toFile().setExecutable(true));
     }
 
-    private Path durations() {
-        return root.resolve("tests/support/durations.txt");
+    private void commit(String time) throws Exception {
+        awaitExit(
+                0,
+                start(
+                        "git init -b main; git add .; GIT_COMMITTER_DATE="
+                                + time
+                                + " git -c user.name=test -c user.email=test@example.org commit -m test"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"aaaaaaa0, 1/2, a.OneTest", "aaaaaab0, 2/2, 'a.TwoTest,a.ZeroTest'"})
-    void ciRunsTheSafetySetLintAndTheShardOfItsCommit(String commit, String shard, String classes)
-            throws Exception {
-        script("git", "echo " + commit);
-        for (int run = 1; run <= 3; run++) {
-            results(run, "passed a.OneTest");
-        }
-
-        assertEquals(0, verify("--ci"), output);
-
-        assertTrue(output.contains("bin/verify --shard " + shard), output);
-        assertTrue(Files.exists(root.resolve("linted")));
-        assertTrue(calls().get(0).contains("-Dgroups=safety -DexcludedGroups= "), output);
-        assertFalse(calls().get(0).contains("-Dtest="), output);
-        assertTrue(calls().get(1).contains("-Dtest=" + classes + " "), output);
-
-        assertEquals(0, verify("--shard", shard), output);
-        assertEquals(calls().get(1).replace("verify/ci/", "verify/shard/"), calls().get(2));
+    private String runs() throws IOException {
+        return Files.readString(root.resolve("ejb/target/runs"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"failed, passed", "passed, failed"})
-    void aFailureInTheSafetySetOrInTheShardFailsCi(String safety, String shard) throws Exception {
-        script("git", "echo 0000000");
-        results(1, safety + " a.SafetyIT");
-        results(2, shard + " a.OneTest");
-        results(3, "passed a.OneTest");
-
-        assertEquals(1, verify("--ci"), output);
-        assertEquals(0, verify("--failed"), output);
-
-        assertEquals(3, calls().size());
-        assertEquals(safety.equals("failed"), calls().get(2).contains("-Dgroups=safety"));
+    private void assertShows(String... texts) {
+        Stream.of(texts).forEach(text -> assertTrue(output.contains(text), output));
     }
 
-    @Test
-    void recordReplacesTheDurationsOfTheShardOnly() throws Exception {
-        Files.writeString(root.resolve("run-1"), "passed\ta.OneTest\nclass\ta.OneTest\t41500\n");
-
-        assertEquals(0, verify("--shard", "1/2", "--record"), output);
-
-        assertEquals(
-                "# seconds\na.OneTest 42\na.TwoTest 800\na.ZeroTest 700\n",
-                Files.readString(durations()));
+    private void verify(int status, String arguments) throws Exception {
+        awaitExit(status, start("bin/verify " + arguments));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "2", "0/2", "3/2", "1/2/3", "one/2", "1/99"})
-    void aShardThatDoesNotExistIsRefused(String shard) throws Exception {
-        assertEquals(2, verify("--shard", shard), output);
-
-        assertTrue(output.contains("shard"), output);
-        assertFalse(Files.exists(root.resolve("calls")));
-    }
-
-    @Test
-    void aTimeoutIsRetriedOnceAndReportedAsFlaky() throws Exception {
-        results(1, "passed a.OneTest", "passed a.TwoIT", "timeout a.TwoIT");
-        results(2, "passed a.TwoIT", "passed a.TwoIT");
-
-        assertEquals(0, verify(), output);
-
-        assertTrue(output.matches("(?s).*FLAKY.*timeout: a.TwoIT.*"), output);
-        assertTrue(output.contains("Tests: 4 passed, 0 failed, 0 skipped"), output);
-        assertTrue(calls().get(1).contains("-Dtest=none -Dit.test=a.TwoIT "), calls()::toString);
-    }
-
-    @Test
-    void theReportNamesTheFirstFailureOfEachClassAndCountsTheOthers() throws Exception {
-        results(1, "failed a.TwoIT cause", "failed a.TwoIT effect", "failed a.OneTest other");
-
-        assertEquals(1, verify(), output);
-
-        assertTrue(output.contains("a.TwoIT, cause: x\n    and 1 more in this class"), output);
-        assertTrue(output.contains("a.OneTest, other"), output);
-        assertFalse(output.contains("effect"), output);
-        assertTrue(output.contains("3 failed"), output);
-    }
-
-    @Test
-    void aSecondTimeoutFails() throws Exception {
-        results(1, "timeout a.TwoIT");
-        results(2, "timeout a.TwoIT");
-
-        assertEquals(1, verify(), output);
-        assertEquals(2, calls().size());
-    }
-
-    @Test
-    void aClassWithAnotherFailureIsNotRetried() throws Exception {
-        results(1, "timeout a.TwoIT", "failed a.TwoIT");
-
-        assertEquals(1, verify(), output);
-        assertEquals(1, calls().size());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"failed", "skipped"})
-    void failedRepeatsOnlyTheClassThatDidNotPass(String status) throws Exception {
-        results(1, "passed a.OneTest", status + " a.TwoTest");
-        results(2, "passed a.TwoTest");
-
-        assertEquals(1, verify(), output);
-        assertEquals(0, verify("--failed"), output);
-
-        assertTrue(calls().get(1).contains("-Dtest=a.TwoTest -Dit.test=none"), calls()::toString);
-        assertEquals(2, verify("--failed"), output);
-    }
-
-    @Test
-    void failedRepeatsEverythingAfterABrokenBuild() throws Exception {
-        results(2, "passed a.OneTest");
-
-        assertEquals(1, verify("--quick"), output);
-        assertEquals(0, verify("--failed"), output);
-
-        assertEquals(calls().get(0), calls().get(1));
-    }
-
-    @Test
-    void aRunWithoutTestsFails() throws Exception {
-        results(1);
-
-        assertEquals(1, verify(), output);
-    }
-
-    @Test
-    void anUnknownAreaIsRefusedWithTheKnownOnes() throws Exception {
-        assertEquals(2, verify("--area", "radios"), output);
-
-        assertTrue(output.contains("aaa, devices"), output);
-        assertFalse(Files.exists(root.resolve("calls")));
-    }
-
-    private void results(int run, String... records) throws IOException {
-        Files.write(
-                root.resolve("run-" + run),
-                List.of(records).stream().map(one -> one.replace(' ', '\t') + "\tx\t").toList());
-    }
-
-    private List<String> calls() {
-        try {
-            return Files.readAllLines(root.resolve("calls"));
-        } catch (IOException e) {
-            throw new AssertionError("Maven was not called: " + output, e);
-        }
-    }
-
-    private int verify(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(root.resolve("bin/verify").toString()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    private Process start(String command) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-ec", command)
+                        .directory(root.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(root.resolve("target/output").toFile());
         builder.environment().merge("PATH", root + "/bin:", (path, first) -> first + path);
-        Process script = builder.start();
-        output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return script.waitFor();
+        return builder.start();
+    }
+
+    private void awaitExit(int expected, Process process) throws Exception {
+        int status = process.waitFor();
+        output = Files.readString(root.resolve("target/output"));
+        assertEquals(expected, status, output);
     }
 }

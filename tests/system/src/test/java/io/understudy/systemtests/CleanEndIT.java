@@ -10,7 +10,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * clusters of their own come after it: they have the host for themselves.
  */
 @Tag("system")
-@Tag("both-tiers")
 @Order(14)
 @ExtendWith(ClusterExtension.class)
 class CleanEndIT {

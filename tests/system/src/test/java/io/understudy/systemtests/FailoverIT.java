@@ -17,9 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The active node fails; the other serves on, and nothing that was acknowledged is lost. */
 @Tag("system")
+@ResourceLock("the class archives, which a member on another JDK replaces")
 @Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
@@ -55,9 +57,13 @@ class FailoverIT {
         cluster.bringHome();
     }
 
-    /** Every later start of a member takes a third less processor time for them. */
+    /**
+     * Every later start of a member takes a third less processor time for them. They are built at
+     * the lowest priority, which a busy host may never serve.
+     */
     @Test
     @Order(2)
+    @Tag("full")
     void runningMembersMakeTheClassArchivesOfTheirNextStart(Cluster cluster) {
         Path cache = cluster.distribution().home().resolve("cache");
         for (String kind : List.of("command", "witness", "server")) {

@@ -27,12 +27,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The EAR on two Payara Servers, each started and guarded by {@code understudy node --server}: the
  * same promises as on Payara Micro. After the end of the shared cluster, for the sake of memory.
  */
 @Tag("system")
+@ResourceLock("the class archives, which a member on another JDK replaces")
 @Order(101)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -59,7 +61,7 @@ class PayaraServerIT {
         Assumptions.assumeTrue(
                 Runtime.version().feature() <= 21, "Payara Server 6 needs Java 17 or 21");
         long began = System.nanoTime();
-        cluster = Cluster.startedOn(Path.of(System.getProperty("understudy.payara-server")));
+        cluster = Cluster.startedOn(Path.of("target/payara6").toAbsolutePath());
         System.out.printf(
                 "Payara Server: Normal %d s after nothing%n",
                 Duration.ofNanos(System.nanoTime() - began).toSeconds());

@@ -23,12 +23,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A hotspot on two servers: vouchers are created in a browser, and one is used up across a
  * failover. The hotspot is radclient, and a FreeRADIUS that takes Disconnect-Requests.
  */
 @Tag("system")
+@ResourceLock("the ports of the demo")
 @Tag("slow")
 @Order(15)
 class VoucherIT {

@@ -76,7 +76,7 @@ final class AppServer implements Closeable {
                                 "-Djava.io.tmpdir=" + Files.createDirectory(data.resolve("tmp")),
                                 "-Dunderstudy.data.directory=" + data,
                                 "-jar",
-                                System.getProperty("payara.micro.jar", "target/payara-micro.jar"),
+                                Path.of("target/payara-micro.jar").toAbsolutePath().toString(),
                                 "--deploy",
                                 war.toString(),
                                 "--contextroot",
