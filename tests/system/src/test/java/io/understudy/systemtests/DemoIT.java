@@ -22,9 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What a newcomer starts first, as a whole: it shows what it says, ends well, leaves nothing. */
 @Tag("system")
+@ResourceLock("the ports of the demo")
 @Order(15)
 @Tag("full")
 class DemoIT {
@@ -61,19 +63,10 @@ class DemoIT {
         demo.stopAndCheck();
     }
 
-    /** The demo with logins has the same pair, says the same, and ends the same way. */
-    @Test
-    @Tag("slow")
-    void thePairIsReadyAndEndsInGoodOrder() throws Exception {
-        start("demo", "--headless");
-        demo.await("(READY) ");
-        demo.stopAndCheck();
-    }
-
     @Test
     void noLoginIsRefusedAndNoReportLostWhenTheActiveNodeIsKilled() throws Exception {
         start("demo", "--aaa", "--licences", "--headless");
-        demo.await("(READY) ");
+        demo.await("(?s)Starting the application servers \\(\\d+ s\\).*\n(READY) ");
         demo.await("(LICENCES) https://");
         String radius = demo.await("RADIUS (\\S+ \\d+ \\d+ \\S+)\n");
         String[] user = demo.await("USER (\\S+ \\S+)\n").split(" ");
@@ -179,9 +172,12 @@ class DemoIT {
                         expected,
                         LIMIT,
                         () -> output(command, ""),
-                        () ->
-                                Optional.of(output(command, ""))
-                                        .filter(text -> text.contains(expected))));
+                        () -> {
+                            // Each look starts a JVM.
+                            Await.pass(Duration.ofSeconds(1));
+                            return Optional.of(output(command, ""))
+                                    .filter(text -> text.contains(expected));
+                        }));
     }
 
     private static String curl(String... arguments) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Java 21 or later. The other system tests run on the one that the launcher picks.
  */
 @Tag("system")
+@ResourceLock("the ports of the demo")
 @Order(100)
 @Tag("slow")
 class PlatformsIT {
@@ -39,7 +41,7 @@ class PlatformsIT {
     @ParameterizedTest(name = "Payara {0}")
     @ValueSource(ints = {6, 7})
     void aPairServesCopiesAndFailsOverWithoutItsDataGrid(int payara) throws Exception {
-        Place place = byScript(jdk(payara).home(), install());
+        Place place = byScript(jdk(payara).home(), install(payara));
         Cluster cluster = Cluster.makeAt(name -> place);
         try {
             Layout layout = cluster.layout();
@@ -79,7 +81,7 @@ class PlatformsIT {
         List<String> command = new ArrayList<>(List.of("unshare", "--uts", "--net", "sh", "-ec"));
         command.add("hostname no-such-name; ip link set lo up; exec \"$@\"");
         command.addAll(List.of("sh", "env", "JAVA_HOME=" + jdk(payara).home(), "sh"));
-        command.addAll(List.of(install().toString(), "demo", "--aaa", "--headless"));
+        command.addAll(List.of(install(payara).toString(), "demo", "--aaa", "--headless"));
         try (DemoProcess demo = new DemoProcess(command)) {
             demo.await("(READY) ");
             demo.await("(RADIUS) ");
@@ -153,9 +155,14 @@ class PlatformsIT {
                         () -> Assumptions.abort("no JDK for Payara " + payara + " is installed"));
     }
 
-    /** Class archives of this JDK must not replace those of the other tests. */
-    private Path install() throws IOException {
-        Path built = BuiltDistribution.find().home();
+    /** Class archives of another JDK must not replace those of the other tests. */
+    private Path install(int payara) throws IOException {
+        BuiltDistribution distribution = BuiltDistribution.find();
+        if (Files.isSameFile(distribution.jdk().home(), jdk(payara).home())) {
+            distribution.markBuilt();
+            return distribution.launcher();
+        }
+        Path built = distribution.home();
         Path home = Files.createDirectories(root.resolve("target/dist"));
         for (String part : List.of("lib", "config", "understudy.war")) {
             Files.createSymbolicLink(home.resolve(part), built.resolve(part));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Two servers with the default arbiter. {@link PairFaults} has all faults and arbiters. */
+/** Two servers with the default arbiter. {@link PairFaults} has the other faults and arbiters. */
 @Tag("system")
 @Tag("full")
 @Tag("safety")

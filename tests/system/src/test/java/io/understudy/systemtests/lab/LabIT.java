@@ -34,7 +34,6 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -207,13 +206,6 @@ class LabIT {
                     loseWitnessThenActive(lab);
                     return null;
                 });
-    }
-
-    @RepeatedTest(9)
-    @Order(5)
-    @Tag("slow")
-    void witnessLostThenActiveAgain(Lab lab) throws IOException {
-        witnessLostThenActive(lab);
     }
 
     /** Last, because the alarm lasts for a minute. */

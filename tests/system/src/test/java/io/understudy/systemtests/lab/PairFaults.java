@@ -43,6 +43,11 @@ abstract class PairFaults {
                 scenarios.put(fault.name(), fault::run);
             }
         }
+        if (arbiter == LabArbiter.GATEWAY) {
+            // GatewayPairIT runs these.
+            List.of("SPLIT", "CUT_BETWEEN", "CABLE_PULLED", "ACTIVE_HOST_LOST")
+                    .forEach(scenarios::remove);
+        }
         return scenarios.entrySet().stream()
                 .filter(row -> isSelected(row.getKey()))
                 .map(row -> Arguments.of(row.getKey(), row.getValue()))
