@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class LoopDisk implements AutoCloseable {
 
-    private static final long LIMIT_SECONDS = 20;
+    private static final long LIMIT_SECONDS = 120;
 
     /** Large pieces first, then what is left. */
     /** With counts: where the disk has been unmounted meanwhile, it would fill the host's own. */
@@ -159,12 +159,41 @@ public final class LoopDisk implements AutoCloseable {
 
     /** Mounts it again without the writes that were not synced. Nothing may be using it. */
     public void losePower() throws IOException {
+        stopWriting();
+        unmount();
+        mountImage();
+    }
+
+    /** Drops the writes that were not synced, and refuses all further ones. */
+    public void stopWriting() throws IOException {
+        // It must never reach a file system of this machine.
+        run("mountpoint", "-q", where.toString());
         run("perl", "-e", STOP_WRITING, where.toString());
+    }
+
+    /** Copies its image. It must be frozen. */
+    public void copyTo(Path copy) throws IOException {
+        run("cp", "--sparse=always", image.toString(), copy.toString());
+    }
+
+    /** Replaces its contents by those of a copy. Nothing may be using it. */
+    public void restore(Path copy) throws IOException {
+        unmount();
+        run("cp", "--sparse=always", "--remove-destination", copy.toString(), image.toString());
+        mountImage();
+    }
+
+    private void unmount() throws IOException {
         run("umount", where.toString());
         // Deleting the mount point also detaches it in the mount namespaces that have a copy.
         Files.delete(where);
         Files.createDirectory(where);
-        mountImage();
+        // Until its loop device is free, a mount would find the old file system again.
+        run(
+                "sh",
+                "-c",
+                "while losetup -j \"$0\" | grep -q .; do sleep 0.1; done",
+                image.toString());
     }
 
     /** Makes every write hang in the kernel. */

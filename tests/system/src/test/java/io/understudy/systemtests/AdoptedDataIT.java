@@ -41,7 +41,7 @@ class AdoptedDataIT extends AdoptedPair {
     @Test
     void everyAcknowledgedRowAndSyncedFileSurvivesAFailoverAndAFailback() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
-        try (GuidePair pair = GuidePair.on(BareHosts.makeTwoServers())) {
+        try (GuidePair pair = PreparedHosts.twoServers()) {
             hosts = pair.hosts();
             adopt(pair);
             try (WriteLoad postgresql = new WriteLoad(hosts, DebianDatabases::connectToPostgresql);
@@ -76,7 +76,7 @@ class AdoptedDataIT extends AdoptedPair {
     }
 
     private void adopt(GuidePair pair) throws IOException, InterruptedException {
-        install(pair);
+        makeDirectory();
         DebianDatabases.startPostgresql(hosts);
         DebianDatabases.startMariaDb(hosts);
         hosts.type(ALPHA, GROUP);

@@ -1,10 +1,7 @@
 package io.understudy.systemtests;
 
-import static io.understudy.systemtests.Layout.ALPHA;
-import static io.understudy.systemtests.Layout.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.IOException;
 import java.util.List;
 
 /** Two packaged servers with a directory, whose databases a test is to adopt. */
@@ -23,16 +20,8 @@ abstract class AdoptedPair {
 
     BareHosts hosts;
 
-    void install(GuidePair pair) throws IOException, InterruptedException {
-        for (String node : Layout.NODES) {
-            hosts.download(node, BuiltPackages.debs());
-            hosts.type(node, "apt install -y /tmp/understudy_*.deb\n" + UPLOADS);
-        }
-        pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
-        pair.typeSetup(BETA, "understudy join CODE");
-        pair.awaitSetup();
-        // Setup waits for beta's heartbeat; its REST interface answers some seconds later.
-        pair.awaitOutput(BETA, "curl -s http://10.77.0.2:8080/health/ready", "understudy-ready");
+    void makeDirectory() {
+        Layout.NODES.forEach(node -> hosts.type(node, UPLOADS));
     }
 
     /** Returns checksum and name of each file. */

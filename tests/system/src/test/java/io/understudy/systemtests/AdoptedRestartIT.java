@@ -35,9 +35,9 @@ class AdoptedRestartIT extends AdoptedPair {
     @Test
     void aRestartInPlaceRestoresAddressAndFilesAndASwitchoverWaitsForReplay() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
-        try (GuidePair pair = GuidePair.on(BareHosts.makeTwoServers())) {
+        try (GuidePair pair = PreparedHosts.twoServers()) {
             hosts = pair.hosts();
-            install(pair);
+            makeDirectory();
             DebianDatabases.startPostgresql(hosts);
             hosts.type(ALPHA, GROUP_WITHOUT_SERVICES);
             pair.awaitReady("site");

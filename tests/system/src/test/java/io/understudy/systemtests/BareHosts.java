@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.systemtests.lab.Lab;
+import io.understudy.systemtests.lab.Tool;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,8 +37,9 @@ final class BareHosts implements AutoCloseable {
     /** The code that the first host shows for the others. */
     static final Pattern CODE = Pattern.compile("understudy join (\\S+)");
 
-    private static final List<String> NAMES =
-            List.of(Layout.ALPHA, Layout.BETA, Layout.WITNESS, CLIENT);
+    static final List<String> TWO_SERVERS = List.of(Layout.ALPHA, Layout.BETA, CLIENT);
+
+    static final List<String> NAMES = List.of(Layout.ALPHA, Layout.BETA, Layout.WITNESS, CLIENT);
 
     private static final String CLUSTER_PAGE = "install/cluster.md";
 
@@ -84,28 +86,34 @@ final class BareHosts implements AutoCloseable {
     }
 
     static BareHosts make() throws IOException, InterruptedException {
-        BuiltPackages.debs();
-        return make(Lab.make(), NAMES);
+        return make(PreparedHosts.releaseCache(), Lab.make(), NAMES);
     }
 
     /** Makes two servers and the client, behind a gateway. */
     static BareHosts makeTwoServers() throws IOException, InterruptedException {
-        BuiltPackages.debs();
-        return make(Lab.makeWithGateway(), List.of(Layout.ALPHA, Layout.BETA, CLIENT));
+        return make(PreparedHosts.releaseCache(), Lab.makeWithGateway(), TWO_SERVERS);
     }
 
     /** Makes three hosts at sites of their own, and the client beside their router. */
     static BareHosts makeSites(Duration roundTrip) throws IOException, InterruptedException {
-        BuiltPackages.debs();
-        return make(Lab.makeSites(roundTrip), NAMES);
+        return make(PreparedHosts.releaseCache(), Lab.makeSites(roundTrip), NAMES);
+    }
+
+    /** Makes only the client and a gateway, for {@link #newServer}. */
+    static BareHosts makeClient() throws IOException, InterruptedException {
+        return make(
+                Lab.makeWithGateway(),
+                hosts -> {
+                    hosts.startNew(List.of(CLIENT));
+                    // radtest resolves the name of its own host.
+                    hosts.type(CLIENT, "echo 10.77.0.4 client >> /etc/hosts");
+                });
     }
 
     /** Boots two minimal servers behind a gateway, and makes the client. */
     static BareHosts bootTwoServers() throws IOException, InterruptedException {
-        BareHosts hosts = make(Lab.makeWithGateway(), List.of(CLIENT));
+        BareHosts hosts = makeClient();
         try {
-            // radtest resolves the name of its own host.
-            hosts.type(CLIENT, "echo 10.77.0.4 client >> /etc/hosts");
             hosts.bootNewServers();
             return hosts;
         } catch (IOException | RuntimeException | AssertionError e) {
@@ -124,12 +132,17 @@ final class BareHosts implements AutoCloseable {
 
     /** Boots one empty server. One that had its name and address is destroyed first. */
     void bootNewServer(String node) throws IOException {
+        newServer(node, BootedHost.DEBIAN).powerOn();
+    }
+
+    /** As {@link #bootNewServer}, with this Debian version, and switched off. */
+    BootedHost newServer(String node, String debian) throws IOException {
         if (booted.containsKey(node)) {
             booted.remove(node).close();
         }
         Path disks = Files.createTempDirectory(directory, node + "-");
-        booted.put(node, BootedHost.create(node, lab, disks));
-        server(node).powerOn();
+        booted.put(node, BootedHost.create(node, lab, disks, debian));
+        return server(node);
     }
 
     private void destroyServers() throws IOException {
@@ -155,18 +168,77 @@ final class BareHosts implements AutoCloseable {
         return booted.get(node);
     }
 
-    private static BareHosts make(Lab lab, List<String> names)
+    /** The nodes get the class archives of the current package, and so need not build them. */
+    private static BareHosts make(Path releaseCache, Lab lab, List<String> names)
             throws IOException, InterruptedException {
+        return make(
+                lab,
+                hosts -> {
+                    hosts.startNew(names);
+                    Layout.NODES.forEach(
+                            node -> hosts.type(node, "cp -a " + releaseCache + " /var/cache/"));
+                });
+    }
+
+    /** Makes hosts without class archives. */
+    static BareHosts makeEmpty(Lab lab, List<String> names)
+            throws IOException, InterruptedException {
+        return make(lab, hosts -> hosts.startNew(names));
+    }
+
+    /** Makes copies of the hosts that {@link #stopAndSave} has saved. Only SSH runs on them. */
+    static BareHosts restore(Lab lab, List<String> names, Path saved)
+            throws IOException, InterruptedException {
+        return make(
+                lab,
+                hosts -> {
+                    for (String name : names) {
+                        Files.createDirectory(hosts.changes(name).getParent());
+                        Tool.run("cp -a " + saved.resolve(name) + " " + hosts.changes(name));
+                        hosts.start(
+                                name,
+                                "tar -xPf units.tar; rm units.tar; systemctl daemon-reload\n");
+                    }
+                });
+    }
+
+    /** Stops the copies of this machine, and saves their files with their units. */
+    void stopAndSave(Path saved) {
+        for (String name : List.copyOf(typedAt.keySet())) {
+            type(name, "tar -cPf units.tar /etc/systemd/system /lib/systemd/system");
+            typedAt.remove(name).close();
+            Tool.run("cp -a " + changes(name) + " " + saved.resolve(name));
+        }
+    }
+
+    private Path changes(String host) {
+        return directory.resolve(host + "-files/changed");
+    }
+
+    private void startNew(List<String> names) throws IOException, InterruptedException {
+        String keys = keys();
+        for (String name : names) {
+            start(name, keys);
+        }
+    }
+
+    private void start(String name, String firstLines) throws IOException {
+        Path units = Files.createDirectory(directory.resolve(name));
+        Files.writeString(units.resolve("ssh.service"), SSH);
+        typedAt.put(name, SystemdHost.startApart(name, units, lab.place(name)));
+        type(name, firstLines + "systemctl start ssh\n");
+    }
+
+    @FunctionalInterface
+    private interface Setup {
+        void apply(BareHosts hosts) throws IOException, InterruptedException;
+    }
+
+    private static BareHosts make(Lab lab, Setup setup) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("understudy-guide-").toRealPath();
         BareHosts hosts = new BareHosts(directory, BuiltPackages.checkout(), lab);
         try {
-            String keys = hosts.keys();
-            for (String name : names) {
-                Path units = Files.createDirectory(directory.resolve(name));
-                Files.writeString(units.resolve("ssh.service"), SSH);
-                hosts.typedAt.put(name, SystemdHost.startApart(name, units, hosts.lab.place(name)));
-                hosts.type(name, keys + "systemctl start ssh\n");
-            }
+            setup.apply(hosts);
             return hosts;
         } catch (IOException | RuntimeException | AssertionError e) {
             hosts.close();
@@ -224,7 +296,7 @@ final class BareHosts implements AutoCloseable {
     Path data(String host) {
         return booted.containsKey(host)
                 ? server(host).dataDisk().where()
-                : directory.resolve(host + "-files/changed/var/lib/understudy");
+                : changes(host).resolve("var/lib/understudy");
     }
 
     /** How the guide's blocks of commands are typed. */

@@ -13,12 +13,15 @@ import java.util.Optional;
 
 /**
  * A minimal Debian server in the lab, with a headless JRE. It boots and shuts down with all its
- * units, configures its own network, and has a file system of its own at /var/lib/understudy.
+ * units, configures its own network, and has two disks: one for /var/lib/understudy, and one for
+ * all its other changes to the image.
  */
 final class BootedHost implements Closeable {
 
-    /** Built by {@code bin/install-test-tools}. */
-    private static final Path IMAGE = Path.of("/opt/understudy-test-tools/host-image");
+    /** The Debian version of the hosts, unless a test chooses one. */
+    static final String DEBIAN = System.getenv().getOrDefault("UNDERSTUDY_TEST_DEBIAN", "12");
+
+    private static final int SYSTEM_MEGABYTES = 8192;
 
     private static final int DATA_MEGABYTES = 1024;
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -35,50 +38,89 @@ final class BootedHost implements Closeable {
     private final String name;
     private final Lab lab;
     private final Path directory;
+    private final Path image;
+    private final LoopDisk systemDisk;
     private final LoopDisk data;
     private Optional<SystemdHost> running = Optional.empty();
     private String shutdownOutput = "";
 
-    private BootedHost(String name, Lab lab, Path directory, LoopDisk data) {
+    private BootedHost(String name, Lab lab, Path directory, Path image) throws IOException {
         this.name = name;
         this.lab = lab;
         this.directory = directory;
-        this.data = data;
+        this.image = image;
+        systemDisk =
+                LoopDisk.mount(
+                        directory.resolve("system.img"),
+                        directory.resolve("system"),
+                        SYSTEM_MEGABYTES);
+        // In memory, or other tests' writes to this machine's disk would look like a hanging disk.
+        Path dataImage = Files.createTempFile(Path.of("/dev/shm"), "understudy-data-", ".img");
+        data = LoopDisk.mount(dataImage, directory.resolve("data"), DATA_MEGABYTES);
+    }
+
+    /** Built by {@code bin/install-test-tools}. */
+    private static Path image(String debian) {
+        return Path.of("/opt/understudy-test-tools/debian-" + debian);
     }
 
     /** Says why such a host cannot be made here; empty if it can. */
     static String obstacle() {
-        return Files.exists(IMAGE.resolve(".contents")) && Tool.exists("systemd-nspawn")
+        return Files.exists(image(DEBIAN).resolve(".contents")) && Tool.exists("systemd-nspawn")
                 ? ""
-                : "the hosts need systemd-nspawn and " + IMAGE + "; run bin/install-test-tools";
+                : "the hosts need systemd-nspawn and "
+                        + image(DEBIAN)
+                        + "; run bin/install-test-tools";
     }
 
     /** Creates a host that is switched off, with its disks in the empty {@code directory}. */
-    static BootedHost create(String name, Lab lab, Path directory) throws IOException {
-        Path changed = directory.resolve("changed");
+    static BootedHost create(String name, Lab lab, Path directory, String debian)
+            throws IOException {
+        BootedHost host = new BootedHost(name, lab, directory, image(debian));
+        try {
+            host.configure();
+            host.mountRoot();
+            // The disks close themselves when a run is interrupted, but this mount would hold one.
+            Runtime.getRuntime().addShutdownHook(new Thread(host::unmountRoot, "unmount-root"));
+            return host;
+        } catch (IOException | RuntimeException e) {
+            try (host) {
+                throw e;
+            }
+        }
+    }
+
+    private void configure() throws IOException {
+        Path changed = systemDisk.where().resolve("changed");
         Path etc = Files.createDirectories(changed.resolve("etc/network")).getParent();
         Files.writeString(etc.resolve("hostname"), name + "\n");
         Files.writeString(etc.resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 " + name + "\n");
         Files.writeString(
                 etc.resolve("network/interfaces"),
                 INTERFACES.formatted(lab.device(name), Wires.address(name), Wires.GATEWAY_ADDRESS));
-        LoopDisk data =
-                LoopDisk.mount(
-                        directory.resolve("data.img"), directory.resolve("data"), DATA_MEGABYTES);
-        try {
-            // Without "volatile", unmounting waits until this machine's whole disk is synced.
-            Tool.run(
-                    "mount -t overlay root -o volatile,lowerdir=%s,upperdir=%s,workdir=%s %s"
-                            .formatted(
-                                    IMAGE,
-                                    changed,
-                                    Files.createDirectory(directory.resolve("work")),
-                                    Files.createDirectory(directory.resolve("root"))));
-        } catch (IOException | RuntimeException e) {
-            data.close();
-            throw e;
+        Files.createDirectory(systemDisk.where().resolve("work"));
+        Tool.run("sync -f " + changed);
+    }
+
+    private void mountRoot() throws IOException {
+        Tool.run(
+                "mount -t overlay root -o lowerdir=%1$s,upperdir=%2$s/changed,workdir=%2$s/work %3$s"
+                        .formatted(image, systemDisk.where(), Files.createDirectory(root())));
+    }
+
+    /** Switches off, and leaves both disks unused and without their unsynced writes. */
+    private void cutPower() throws IOException {
+        switchOff();
+        // Unmounting the overlay would sync its disk.
+        systemDisk.stopWriting();
+        unmountRoot();
+        Files.deleteIfExists(root());
+    }
+
+    private void unmountRoot() {
+        if (Files.exists(root())) {
+            Tool.run("umount --lazy " + root());
         }
-        return new BootedHost(name, lab, directory, data);
     }
 
     /** Returns the running system; fails if the host is off. */
@@ -137,10 +179,34 @@ final class BootedHost implements Closeable {
         switchOff();
     }
 
-    /** Cuts the power: the peer sees only silence, and the data disk loses unsynced writes. */
+    /** Cuts the power: the peer sees only silence, and both disks lose unsynced writes. */
     void losePower() throws IOException {
-        switchOff();
+        cutPower();
         data.losePower();
+        systemDisk.losePower();
+        mountRoot();
+    }
+
+    /** Saves both disks, without the memory. A running host's writes wait during the copy. */
+    void snapshot(Path saved) throws IOException {
+        Files.createDirectories(saved);
+        try {
+            systemDisk.freeze();
+            data.freeze();
+            systemDisk.copyTo(saved.resolve("system.img"));
+            data.copyTo(saved.resolve("data.img"));
+        } finally {
+            data.thawIfFrozen();
+            systemDisk.thawIfFrozen();
+        }
+    }
+
+    /** Cuts the power and puts the disks of a snapshot back. {@link #powerOn} boots from them. */
+    void revert(Path saved) throws IOException {
+        cutPower();
+        data.restore(saved.resolve("data.img"));
+        systemDisk.restore(saved.resolve("system.img"));
+        mountRoot();
     }
 
     private void switchOff() throws IOException {
@@ -158,13 +224,12 @@ final class BootedHost implements Closeable {
     /** Destroys the host with its disks, and keeps the node's logs. */
     @Override
     public void close() throws IOException {
-        try (data) {
-            switchOff();
+        try (data;
+                systemDisk) {
+            cutPower();
             ClusterFiles.keep(
                     data.where(),
                     directory.getParent().getFileName() + "-" + directory.getFileName());
-        } finally {
-            Tool.run("umount --lazy " + root());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.understudy.systemtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.testsupport.TestCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +23,19 @@ final class BuiltPackages {
         return BuiltDistribution.find().checkout();
     }
 
-    /** Returns the .deb of a node and that of a witness, as the guides build them. */
+    /** Returns the .deb of a node and that of a witness, as the guides build them, once per run. */
     static List<Path> debs() throws IOException, InterruptedException {
-        return build(Map.of(), "deb", "amd64");
+        Path entry =
+                TestCache.entry(
+                        "packages",
+                        directory ->
+                                Files.write(
+                                        directory.resolve("list"),
+                                        build(BuiltDistribution.find(), Map.of(), "deb", "amd64")
+                                                .stream()
+                                                .map(Path::toString)
+                                                .toList()));
+        return Files.readAllLines(entry.resolve("list")).stream().map(Path::of).toList();
     }
 
     /** Returns the .deb files of a released commit, with the version that they had. */
@@ -37,6 +48,8 @@ final class BuiltPackages {
     /** Returns the files for the arguments of {@code bin/package}; the witness's come last. */
     static List<Path> build(Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
+        // That builds the parts which all packages share, in one JVM at a time.
+        debs();
         return build(BuiltDistribution.find(), environment, arguments);
     }
 

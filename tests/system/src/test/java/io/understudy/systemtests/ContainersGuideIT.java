@@ -71,12 +71,11 @@ class ContainersGuideIT {
 
     private void test(String engine) throws Exception {
         ContainerHosts.obstacle().ifPresent(Assumptions::abort);
-        try (GuidePair made = GuidePair.on(BareHosts.makeTwoServers())) {
+        try (GuidePair made = PreparedHosts.twoServers()) {
             pair = made;
             hosts = pair.hosts();
             engines = new ContainerHosts(hosts, engine);
             engines.install();
-            installPair();
 
             followTheGuide();
             aMissingImageIsRefusedAndMakesTheStandbyUnready();
@@ -91,16 +90,6 @@ class ContainersGuideIT {
             aStartInFlightNeverRunsAfterTheLease(BETA, ALPHA);
             itStaysDownAfterAReboot();
         }
-    }
-
-    private void installPair() throws IOException, InterruptedException {
-        for (String node : Layout.NODES) {
-            hosts.download(node, BuiltPackages.debs());
-            hosts.type(node, "apt install -y /tmp/understudy_*.deb");
-        }
-        pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
-        pair.typeSetup(BETA, "understudy join CODE");
-        pair.awaitSetup();
     }
 
     private void followTheGuide() throws IOException {

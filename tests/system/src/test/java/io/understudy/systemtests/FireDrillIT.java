@@ -68,7 +68,7 @@ class FireDrillIT {
     @Test
     void aClusterIsRebuiltOnNewHostsFromItsBackup() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
-        try (GuidePair pair = GuidePair.install()) {
+        try (GuidePair pair = PreparedHosts.withWitness()) {
             populate(pair);
             backUp(pair.hosts());
         }

@@ -30,10 +30,6 @@ final class GuidePair implements AutoCloseable {
         this.hosts = hosts;
     }
 
-    static GuidePair install() throws IOException, InterruptedException {
-        return install(BareHosts.make(), BuiltPackages.checkout());
-    }
-
     /** Installs the release in {@code checkout} by that release's own guide. */
     static GuidePair install(BareHosts hosts, Path checkout) throws IOException {
         GuidePair pair = new GuidePair(hosts);
@@ -97,6 +93,19 @@ final class GuidePair implements AutoCloseable {
 
     /** Waits until the status shows that alpha serves the instance and beta can take over. */
     void awaitReady(String instance) {
+        Await.until(
+                instance + " is active on alpha and can move",
+                LIMIT,
+                () -> status(Layout.ALPHA),
+                () ->
+                        cluster(Layout.ALPHA).findParents("promotable").stream()
+                                .anyMatch(
+                                        one ->
+                                                one.path("name").asText().equals(instance)
+                                                        && one.path("active")
+                                                                .asText()
+                                                                .equals(Layout.ALPHA)
+                                                        && one.path("promotable").asBoolean()));
         awaitOutput(
                 Layout.ALPHA,
                 "understudy status",
@@ -110,7 +119,6 @@ final class GuidePair implements AutoCloseable {
                 LIMIT,
                 () -> Layout.NODES.stream().map(this::status).collect(Collectors.joining("\n")),
                 () -> {
-                    Await.pass(Duration.ofMillis(500));
                     Optional<String> seen = protectedActive(Layout.ALPHA);
                     return seen.filter(node -> seen.equals(protectedActive(Layout.BETA)));
                 });
@@ -122,20 +130,22 @@ final class GuidePair implements AutoCloseable {
 
     /** Returns the first instance's active node, if {@code asked} sees a ready standby. */
     private Optional<String> protectedActive(String asked) {
+        JsonNode instance = cluster(asked).at("/groups/0/instances/0");
+        JsonNode copies = instance.path("databases");
+        boolean ready =
+                instance.path("promotable").asBoolean()
+                        && copies.findValuesAsText("role")
+                                .containsAll(List.of("PRIMARY", "STANDBY"))
+                        && copies.valueStream().noneMatch(GuidePair::hasProblem);
+        return Optional.ofNullable(instance.path("active").textValue()).filter(node -> ready);
+    }
+
+    /** Returns a node's view after a short pause, or nothing if it does not answer. */
+    private JsonNode cluster(String asked) {
+        Await.pass(Duration.ofMillis(250));
         Command answer = hosts.at(asked).type(curl(asked, "cluster") + " --fail --max-time 2");
-        if (answer.status() != 0) {
-            return Optional.empty();
-        }
         try {
-            JsonNode instance =
-                    new JsonMapper().readTree(answer.output()).at("/groups/0/instances/0");
-            JsonNode copies = instance.path("databases");
-            boolean ready =
-                    instance.path("promotable").asBoolean()
-                            && copies.findValuesAsText("role")
-                                    .containsAll(List.of("PRIMARY", "STANDBY"))
-                            && copies.valueStream().noneMatch(GuidePair::hasProblem);
-            return Optional.ofNullable(instance.path("active").textValue()).filter(node -> ready);
+            return new JsonMapper().readTree(answer.status() == 0 ? answer.output() : "{}");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

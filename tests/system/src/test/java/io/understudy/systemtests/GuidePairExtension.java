@@ -1,20 +1,20 @@
 package io.understudy.systemtests;
 
-import java.io.IOException;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Shares one {@link GuidePair} until the end of the run, so its classes are ordered last. After a
- * failure the next test gets a new one.
+ * Shares one {@link GuidePair} or {@link QuickStart} at a time, until the end of the run, so its
+ * classes are ordered last. After a failure the next test gets a new one.
  */
-final class GuidePairExtension
-        implements ExecutionCondition, ParameterResolver, TestExecutionExceptionHandler {
+final class GuidePairExtension implements ExecutionCondition, ParameterResolver, AfterEachCallback {
+
+    private static final String KEY = "pair";
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -25,29 +25,39 @@ final class GuidePairExtension
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == GuidePair.class;
+        Class<?> type = parameter.getParameter().getType();
+        return type == GuidePair.class || type == QuickStart.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        GuidePair pair = store(context).get(GuidePair.class, GuidePair.class);
-        if (pair == null) {
+        Class<?> type = parameter.getParameter().getType();
+        if (!type.isInstance(store(context).get(KEY))) {
             try {
-                pair = GuidePair.install();
-            } catch (IOException | InterruptedException e) {
-                throw new ParameterResolutionException("the pair cannot be installed", e);
+                discard(context);
+                store(context)
+                        .put(
+                                KEY,
+                                type == GuidePair.class
+                                        ? PreparedHosts.withWitness()
+                                        : PreparedHosts.quickStart());
+            } catch (Exception e) {
+                throw new ParameterResolutionException("the pair cannot be started", e);
             }
-            store(context).put(GuidePair.class, pair);
         }
-        return pair;
+        return store(context).get(KEY);
     }
 
     @Override
-    public void handleTestExecutionException(ExtensionContext context, Throwable cause)
-            throws Throwable {
-        GuidePair pair = store(context).remove(GuidePair.class, GuidePair.class);
-        try (pair) {
-            throw cause;
+    public void afterEach(ExtensionContext context) throws Exception {
+        if (context.getExecutionException().isPresent()) {
+            discard(context);
+        }
+    }
+
+    private static void discard(ExtensionContext context) throws Exception {
+        if (store(context).remove(KEY) instanceof AutoCloseable pair) {
+            pair.close();
         }
     }
 

@@ -10,59 +10,47 @@ import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Disk faults on the hosts of the quick start, under write load. */
 @Tag("system")
 @Tag("slow")
-@Order(16)
+@Order(301)
+@ExtendWith(GuidePairExtension.class)
 class HostMaintenanceIT {
 
     private static final String WRITE =
             "dd if=/dev/zero of=/var/lib/understudy/probe bs=1M count=32";
 
-    private static BareHosts hosts;
-    private static QuickStart site;
-    private static WriteLoad load;
+    private BareHosts hosts;
+    private QuickStart site;
+    private WriteLoad load;
 
     private String active = ALPHA;
     private String standby = BETA;
 
-    @BeforeAll
-    static void install() throws IOException, InterruptedException {
-        BareHosts.obstacle().ifPresent(Assumptions::abort);
-        hosts = BareHosts.bootTwoServers();
-        site = QuickStart.follow(hosts);
-        load = site.startWriting();
-    }
-
-    @AfterAll
-    static void remove() throws IOException {
-        if (load != null) {
-            load.close();
-        }
-        if (hosts != null) {
-            hosts.close();
-        }
-    }
-
     @BeforeEach
-    void findRoles() {
+    void startWriting(QuickStart shared) {
+        site = shared;
+        hosts = site.hosts();
+        load = site.startWriting();
         active = site.awaitRedundancy();
         standby = Layout.other(active);
     }
 
     @AfterEach
     void thePairRecoversByItselfWithEveryRow() throws IOException {
-        site.awaitRedundancy();
-        load.assertNothingLost();
+        if (load != null) {
+            try (WriteLoad writes = load) {
+                site.awaitRedundancy();
+                writes.assertNothingLost();
+            }
+        }
     }
 
     @Test

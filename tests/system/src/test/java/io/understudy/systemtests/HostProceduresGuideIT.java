@@ -53,11 +53,10 @@ class HostProceduresGuideIT {
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void aNodeIsReplacedAnAddressChangedAndThePairTornDown() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
-        try (BareHosts booted = BareHosts.bootTwoServers()) {
-            hosts = booted;
-            site = QuickStart.follow(hosts);
+        try (QuickStart copy = PreparedHosts.quickStart()) {
+            site = copy;
+            hosts = site.hosts();
             pair = site.pair();
-            site.bringHome();
             try (WriteLoad load = site.startWriting()) {
                 replaceAlpha(load);
                 updateJavaAndRebootAlpha();

@@ -13,19 +13,21 @@ import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Shuts down the hosts of the quick start under write load. A systemd unit is a second service. */
+/**
+ * Shuts down the hosts of the quick start under write load. A systemd unit is a second service; it
+ * stays, so this class is the last on the shared pair.
+ */
 @Tag("system")
 @Tag("slow")
-@Order(16)
+@Order(302)
+@ExtendWith(GuidePairExtension.class)
 class HostShutdownIT {
 
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
@@ -36,23 +38,14 @@ class HostShutdownIT {
             systemctl daemon-reload
             """;
 
-    private static BareHosts hosts;
-    private static QuickStart site;
-    private static WriteLoad load;
+    private BareHosts hosts;
+    private QuickStart site;
+    private WriteLoad load;
 
     private String active;
     private String standby;
 
-    @BeforeAll
-    static void install() throws IOException, InterruptedException {
-        BareHosts.obstacle().ifPresent(Assumptions::abort);
-        hosts = BareHosts.bootTwoServers();
-        site = QuickStart.follow(hosts);
-        addTheUnit();
-        load = site.startWriting();
-    }
-
-    private static void addTheUnit() throws IOException {
+    private void addTheUnit() throws IOException {
         Layout.NODES.forEach(node -> hosts.type(node, UNIT));
         String file =
                 hosts.type(
@@ -68,18 +61,14 @@ class HostShutdownIT {
                 "cat > group.yaml <<'END'\n" + group + "\nEND\nunderstudy apply -f group.yaml");
     }
 
-    @AfterAll
-    static void remove() throws IOException {
-        if (load != null) {
-            load.close();
-        }
-        if (hosts != null) {
-            hosts.close();
-        }
-    }
-
     @BeforeEach
-    void findRoles() {
+    void startWriting(QuickStart shared) throws IOException {
+        site = shared;
+        hosts = site.hosts();
+        if (hosts.at(ALPHA).systemctl("cat", "app").status() != 0) {
+            addTheUnit();
+        }
+        load = site.startWriting();
         active = site.awaitRedundancy();
         standby = Layout.other(active);
         awaitUnitOn(active);
@@ -88,11 +77,15 @@ class HostShutdownIT {
 
     @AfterEach
     void thePairRecoversByItselfWithEveryRow() throws IOException {
-        awaitUnitOn(site.awaitRedundancy());
-        load.assertNothingLost();
+        if (load != null) {
+            try (WriteLoad writes = load) {
+                awaitUnitOn(site.awaitRedundancy());
+                writes.assertNothingLost();
+            }
+        }
     }
 
-    private static void awaitUnitOn(String node) {
+    private void awaitUnitOn(String node) {
         site.pair().awaitOutput(node, "systemctl is-active app", "^active");
     }
 
@@ -147,7 +140,7 @@ class HostShutdownIT {
         assertEquals(active, site.awaitRedundancy());
     }
 
-    private static void shutDown(List<String> nodes) throws IOException {
+    private void shutDown(List<String> nodes) throws IOException {
         long began = System.nanoTime();
         nodes.forEach(node -> hosts.server(node).beginShutdown());
         for (String node : nodes) {
@@ -160,7 +153,7 @@ class HostShutdownIT {
     }
 
     /** The journal shows that the node ended by itself, before systemd lost patience. */
-    private static void powerOn(List<String> nodes) throws IOException {
+    private void powerOn(List<String> nodes) throws IOException {
         for (String node : nodes) {
             hosts.server(node).powerOn();
             String journal = hosts.type(node, "journalctl --no-pager -u understudy-node");

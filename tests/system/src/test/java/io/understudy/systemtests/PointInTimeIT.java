@@ -90,26 +90,27 @@ class PointInTimeIT extends AdoptedPair {
                 Files.isExecutable(S3Server.PROGRAM), "run bin/install-test-tools --slow");
         String time;
         try (ResourceStack site = new ResourceStack()) {
-            makeHosts(site);
+            useHosts(site, PreparedHosts.twoServers());
             setUp();
             time = failOverAndDrop();
             checkTheStandby();
             undoOnTheRunningPair(time);
         }
         try (ResourceStack site = new ResourceStack()) {
-            makeHosts(site);
+            useHosts(site, GuidePair.on(BareHosts.makeTwoServers()));
             restore(time);
         }
     }
 
-    private void makeHosts(ResourceStack site) throws IOException, InterruptedException {
-        pair = site.add(GuidePair.on(BareHosts.makeTwoServers()));
+    private void useHosts(ResourceStack site, GuidePair made)
+            throws IOException, InterruptedException {
+        pair = site.add(made);
         hosts = pair.hosts();
         site.add(new S3Server(hosts, bucket));
     }
 
     private void setUp() throws IOException, InterruptedException {
-        install(pair);
+        makeDirectory();
         DebianDatabases.startPostgresql(hosts);
         DebianDatabases.startMariaDb(hosts);
         DebianDatabases.startMySql(hosts);

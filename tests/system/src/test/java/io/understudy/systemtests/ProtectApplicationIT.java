@@ -38,10 +38,10 @@ class ProtectApplicationIT extends AdoptedPair {
     void nginxIsProtectedFailsOverAndIsUnpaired() throws Exception {
         Assumptions.assumeTrue(Browser.program().isPresent(), "this host has no Chromium");
         BareHosts.obstacle().ifPresent(Assumptions::abort);
-        try (GuidePair made = GuidePair.on(BareHosts.makeTwoServers())) {
+        try (GuidePair made = PreparedHosts.twoServers()) {
             pair = made;
             hosts = pair.hosts();
-            install(pair);
+            makeDirectory();
             for (String node : Layout.NODES) {
                 hosts.restoreUnit(node, "nginx.service");
                 hosts.type(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A RADIUS pair that docs/install/quick-start.md has made of two booted hosts. */
-final class QuickStart {
+final class QuickStart implements AutoCloseable {
 
     static final String APP_SERVER = "payara.micro.BootJar";
 
@@ -23,7 +23,7 @@ final class QuickStart {
     private final GuidePair pair;
     private final List<String> typed = new ArrayList<>();
 
-    private QuickStart(BareHosts hosts) {
+    QuickStart(BareHosts hosts) {
         this.hosts = hosts;
         this.pair = GuidePair.on(hosts);
     }
@@ -67,6 +67,15 @@ final class QuickStart {
     /** Returns the commands that were typed, once for each host. */
     List<String> commands() {
         return List.copyOf(typed);
+    }
+
+    BareHosts hosts() {
+        return hosts;
+    }
+
+    @Override
+    public void close() throws IOException {
+        hosts.close();
     }
 
     GuidePair pair() {

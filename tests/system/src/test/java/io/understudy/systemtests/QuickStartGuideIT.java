@@ -58,7 +58,9 @@ class QuickStartGuideIT {
                                 node,
                                 "readlink /proc/%s/exe"
                                         .formatted(site.process(node, QuickStart.APP_SERVER)));
-                assertTrue(java.endsWith("/runtime/bin/java"), "not the package's Java: " + java);
+                // Only the Java of Debian 12 is too old for the maintained app server.
+                assertEquals(
+                        BootedHost.DEBIAN.equals("12"), java.endsWith("/runtime/bin/java"), java);
             }
 
             try (WriteLoad load = site.startWriting()) {

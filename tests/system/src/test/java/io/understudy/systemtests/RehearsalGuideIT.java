@@ -12,46 +12,34 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code understudy rehearse} by the manual on booted hosts, beside an independent writer. */
 @Tag("system")
 @Tag("slow")
-@Order(16)
+@Order(300)
+@ExtendWith(GuidePairExtension.class)
 class RehearsalGuideIT {
 
     private static final String PAGE = "operate/rehearsal.md";
     private static final String RUN = "understudy rehearse run radius --yes ";
 
-    private static BareHosts hosts;
-    private static QuickStart site;
-
-    @BeforeAll
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    static void install() throws IOException, InterruptedException {
-        BareHosts.obstacle().ifPresent(Assumptions::abort);
-        hosts = BareHosts.bootTwoServers();
-        site = QuickStart.follow(hosts);
-        site.bringHome();
-    }
-
-    @AfterAll
-    static void remove() throws IOException {
-        if (hosts != null) {
-            hosts.close();
-        }
-    }
+    private BareHosts hosts;
+    private QuickStart site;
 
     @BeforeEach
+    void bringHome(QuickStart shared) {
+        site = shared;
+        hosts = site.hosts();
+        site.bringHome();
+        alphaServesAndNoTableIsLeft();
+    }
+
     @AfterEach
     void alphaServesAndNoTableIsLeft() {
         assertEquals(ALPHA, site.awaitRedundancy());
@@ -62,7 +50,7 @@ class RehearsalGuideIT {
                         .contains("rehearsal"));
     }
 
-    private static JsonNode newest() throws IOException {
+    private JsonNode newest() throws IOException {
         return new JsonMapper()
                 .readTree(hosts.type(BETA, "understudy rehearse report radius --json"));
     }

@@ -1,5 +1,6 @@
 package io.understudy.systemtests;
 
+import io.understudy.testsupport.TestCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,13 +46,20 @@ final class ReleasedBuild {
         Path root = BuiltDistribution.find().checkout();
         Path sources = root.resolve("tests/system/target/released-" + commit);
         BuiltDistribution released = new BuiltDistribution(sources.resolve("target/dist"), jdk);
-        if (Files.exists(released.home().resolve(".built"))) {
-            return Optional.of(released);
+        Path built = released.home().resolve(".built");
+        if (!Files.exists(built)) {
+            TestCache.entry("released-" + commit, unused -> build(commit, root, released));
         }
+        return Optional.of(released).filter(one -> Files.exists(built));
+    }
+
+    private static void build(String commit, Path root, BuiltDistribution released)
+            throws IOException, InterruptedException {
+        Path sources = released.checkout();
         Path log = Files.createDirectories(sources).resolve("build.log");
         String archive = sources.resolve("sources.tar").toString();
         if (!succeeds(root, log, List.of("git", "archive", "-o", archive, commit))) {
-            return Optional.empty();
+            return;
         }
         List<String> maven = List.of(MAVEN.split(" "));
         if (!succeeds(sources, log, List.of("tar", "-xf", archive))
@@ -59,7 +67,6 @@ final class ReleasedBuild {
             throw new IOException("commit " + commit + " cannot be built; see " + log);
         }
         released.markBuilt();
-        return Optional.of(released);
     }
 
     private static boolean succeeds(Path directory, Path log, List<String> command)

@@ -65,8 +65,10 @@ final class SystemdHost implements Closeable {
             """
             set -e
             mount --make-rprivate /
+            rm -rf %2$s/work
             mkdir -p %2$s/changed %2$s/work %2$s/root
-            mount -t overlay files -o lowerdir=/,upperdir=%2$s/changed,workdir=%2$s/work %2$s/root
+            # Without "volatile", unmounting waits until this machine's whole disk is synced.
+            mount -t overlay files -o volatile,lowerdir=/,upperdir=%2$s/changed,workdir=%2$s/work %2$s/root
             cd %2$s/root
             rm -f root/.profile root/.bashrc root/.bash_profile root/.bash_login
             mount --rbind /dev dev

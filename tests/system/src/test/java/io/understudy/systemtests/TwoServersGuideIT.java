@@ -3,6 +3,7 @@ package io.understudy.systemtests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -69,6 +70,8 @@ class TwoServersGuideIT {
                 BareHosts.LIMIT,
                 seen::get,
                 () -> {
+                    // Each look starts a JVM.
+                    Await.pass(Duration.ofSeconds(1));
                     seen.set(hosts.at(Layout.BETA).type("understudy status").output());
                     return seen.get().contains(expected);
                 });

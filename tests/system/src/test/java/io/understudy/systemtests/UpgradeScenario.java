@@ -38,11 +38,11 @@ abstract class UpgradeScenario {
         // The hosts see the checkout.
         later =
                 new LaterPackages(
-                        Files.createDirectories(
-                                BuiltPackages.checkout()
-                                        .resolve("tests/system/target/later-builds")));
-        hosts = BareHosts.bootTwoServers();
-        site = QuickStart.follow(hosts);
+                        Files.createTempDirectory(
+                                BuiltPackages.checkout().resolve("tests/system/target"),
+                                "later-builds-"));
+        site = PreparedHosts.quickStart();
+        hosts = site.hosts();
         load = site.startWriting();
     }
 

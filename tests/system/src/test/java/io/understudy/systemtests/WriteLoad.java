@@ -13,13 +13,16 @@ final class WriteLoad implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(120);
     private static final int STEADY_WRITES = 50;
 
+    /** Shared, or the rows of an earlier load on the same pair would hide a loss. */
+    private static final AtomicLong NUMBERS = new AtomicLong();
+
     private final BareHosts hosts;
     private final IncreasingWriter writer;
 
     /** Starts writing, and returns once writes are acknowledged. */
     WriteLoad(BareHosts hosts, IncreasingWriter.Connector database) {
         this.hosts = hosts;
-        writer = new IncreasingWriter(database, new AtomicLong());
+        writer = new IncreasingWriter(database, NUMBERS);
         hosts.lab().place(BareHosts.CLIENT).run(writer::start);
         try {
             awaitWrites();

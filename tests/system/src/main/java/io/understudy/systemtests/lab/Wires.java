@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The hosts of a lab and their cables: two nodes, a witness and a client on one switch, the nodes
@@ -172,6 +173,9 @@ public final class Wires {
     }
 
     private static void address(Namespace host, String device, String four, String six) {
+        // The same in every lab, so that a copy of a host finds its gateway and peer unchanged.
+        Object[] bytes = Stream.of(four.split("[./]")).limit(4).map(Integer::valueOf).toArray();
+        host.ip("link set " + device + " address 02:00:%02x:%02x:%02x:%02x".formatted(bytes));
         host.ip("address add " + four + " dev " + device);
         host.ip("address add " + six + " dev " + device + " nodad");
         host.ip("link set " + device + " up");
