@@ -169,6 +169,7 @@ class VerifyScriptTest {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> started.stream().allMatch(one -> one.info().command().isEmpty()));
 
+        write(DURATIONS, "# as after --record\n");
         verify(1, "--all");
         assertEquals("ATest BTest BTest CTest ", runs());
 
