@@ -2,9 +2,8 @@ package io.understudy.web;
 
 import static org.awaitility.Awaitility.await;
 
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,9 +20,7 @@ final class SourceMariaDb implements AutoCloseable {
     private final int port;
 
     SourceMariaDb(Path directory) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         Files.createDirectories(directory.resolve("radius"));
         server =
                 new ProcessBuilder(

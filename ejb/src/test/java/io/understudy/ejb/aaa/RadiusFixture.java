@@ -17,9 +17,8 @@ import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.part.store.SealedSecrets;
 import io.understudy.part.store.WritableCopy;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -77,22 +76,18 @@ public final class RadiusFixture implements AutoCloseable {
     /** Starts the daemon on loopback. It replaces the registration with its own. */
     public void startDaemon(String... moreSettings) throws IOException {
         Path settings = run.resolve("radius.properties");
-        try (DatagramSocket logins = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-                DatagramSocket accounting =
-                        new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            Files.write(
-                    settings,
-                    List.of(
-                            "node.name=alpha",
-                            "radius.addresses=127.0.0.1",
-                            "radius.auth-port=" + logins.getLocalPort(),
-                            "radius.acct-port=" + accounting.getLocalPort(),
-                            "radius.key-file=radius.key",
-                            String.join("\n", moreSettings),
-                            "database.addresses=" + database().addresses(),
-                            "database.name=" + database().database(),
-                            "database.user=" + database().user()));
-        }
+        Files.write(
+                settings,
+                List.of(
+                        "node.name=alpha",
+                        "radius.addresses=127.0.0.1",
+                        "radius.auth-port=" + FreePorts.next(),
+                        "radius.acct-port=" + FreePorts.next(),
+                        "radius.key-file=radius.key",
+                        String.join("\n", moreSettings),
+                        "database.addresses=" + database().addresses(),
+                        "database.name=" + database().database(),
+                        "database.user=" + database().user()));
         Files.write(settings, List.of(moreSettings), StandardOpenOption.APPEND);
         Map<String, String> node = Map.of("UNDERSTUDY_STATE_FILE", run.resolve("state").toString());
         daemon = new RadiusServer(RadiusSettings.read(settings, node, "host"), Clock.system(ZONE));

@@ -18,10 +18,9 @@ import io.understudy.presence.server.PresenceService;
 import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.view.PresenceServer;
 import io.understudy.presence.view.PresenceState;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.io.StringReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -119,23 +118,19 @@ public final class PresenceBench implements AutoCloseable {
                 Files.setPosixFilePermissions(above, permissions);
             }
         }
-        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)));
-                ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)));
-                ServerSocket web = new ServerSocket(0, 1, InetAddress.getByName(address(ALPHA)))) {
-            port = one.getLocalPort();
-            webPort = web.getLocalPort();
-            settings =
-                    site.settings(
-                            "presence.address=${OWN}\ndata.directory=${DATA}\npresence.port=%d\npresence.link-port=%d\npresence.home-addresses=%s=%s, %s=%s\n%s"
-                                    .formatted(
-                                            port,
-                                            other.getLocalPort(),
-                                            A,
-                                            address(A),
-                                            B,
-                                            address(B),
-                                            "presence.web-port=" + webPort + "\n" + more));
-        }
+        port = FreePorts.next();
+        webPort = FreePorts.next();
+        settings =
+                site.settings(
+                        "presence.address=${OWN}\ndata.directory=${DATA}\npresence.port=%d\npresence.link-port=%d\npresence.home-addresses=%s=%s, %s=%s\n%s"
+                                .formatted(
+                                        port,
+                                        FreePorts.next(),
+                                        A,
+                                        address(A),
+                                        B,
+                                        address(B),
+                                        "presence.web-port=" + webPort + "\n" + more));
         Files.writeString(directory.resolve("password"), "none");
         try {
             start(ALPHA);

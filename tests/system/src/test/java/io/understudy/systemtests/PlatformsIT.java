@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.systemtests.copy.CopyRuns;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -113,13 +114,12 @@ class PlatformsIT {
 
     /** HTTPS is on all addresses of this host, so only one node has it. */
     private static int withHttps(Layout layout) throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            Files.writeString(
-                    layout.nodeFile(Layout.ALPHA),
-                    "https.port=" + free.getLocalPort() + "\n",
-                    StandardOpenOption.APPEND);
-            return free.getLocalPort();
-        }
+        int free = FreePorts.next();
+        Files.writeString(
+                layout.nodeFile(Layout.ALPHA),
+                "https.port=" + free + "\n",
+                StandardOpenOption.APPEND);
+        return free;
     }
 
     private static void answers(Layout layout, int https) {

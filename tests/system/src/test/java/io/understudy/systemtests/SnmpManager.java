@@ -1,10 +1,9 @@
 package io.understudy.systemtests;
 
 import io.understudy.core.view.ClusterView;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +27,7 @@ final class SnmpManager implements AutoCloseable {
 
     SnmpManager(Layout layout) throws IOException {
         this.layout = layout;
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         told = layout.directory().resolve("manager.log");
         Path settings = layout.directory().resolve("manager.conf");
         Files.writeString(settings, "disableAuthorization yes\n");

@@ -1,6 +1,7 @@
 package io.understudy.web.contract;
 
 import io.understudy.core.testing.Configured;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.testsupport.WaitTimeoutError;
 import io.understudy.web.node.FakeHosts;
 import io.understudy.web.node.FakeProcedures;
@@ -36,8 +37,8 @@ final class AppServer implements Closeable {
     private static final Path LOG = Path.of("target/contract/payara.log");
 
     private final Process process;
-    private final int port = Installation.freeTcpPort();
-    private final int httpsPort = Installation.freeTcpPort();
+    private final int port = FreePorts.next();
+    private final int httpsPort = FreePorts.next();
     private final Path keyStore;
 
     /** Starts it without waiting, so that the services can start meanwhile. */

@@ -16,10 +16,9 @@ import io.understudy.part.store.PartPostgres;
 import io.understudy.presence.server.PresenceService;
 import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.store.PresenceTables;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -70,7 +69,7 @@ final class Installation {
         otherNode = opened(postgres.place().connect(PartDatabase.Wanted.WRITABLE));
         startRadius();
         startDevices();
-        ports.put("productPort", freeTcpPort());
+        ports.put("productPort", FreePorts.next());
         startLicences("alpha");
         startPresence();
     }
@@ -83,14 +82,8 @@ final class Installation {
     }
 
     private void startRadius() throws IOException {
-        int login;
-        int accounting;
-        InetAddress loopback = InetAddress.getByName(LOOPBACK);
-        try (DatagramSocket first = new DatagramSocket(0, loopback);
-                DatagramSocket second = new DatagramSocket(0, loopback)) {
-            login = first.getLocalPort();
-            accounting = second.getLocalPort();
-        }
+        int login = FreePorts.next();
+        int accounting = FreePorts.next();
         Path file =
                 settings(
                         "radius",
@@ -104,7 +97,7 @@ final class Installation {
         accessSwitch =
                 opened(
                         new AccessSwitch(
-                                List.of(loopback),
+                                List.of(InetAddress.getByName(LOOPBACK)),
                                 login,
                                 accounting,
                                 AcknowledgingSwitch.SECRET,
@@ -270,12 +263,6 @@ final class Installation {
             partners.put(name, opened(new LicenceDaemon(postgres, data.resolve(name))));
         }
         return partners.get(name);
-    }
-
-    static int freeTcpPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
-            return socket.getLocalPort();
-        }
     }
 
     private <T extends AutoCloseable> T opened(T resource) {

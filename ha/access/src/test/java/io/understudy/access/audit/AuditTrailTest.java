@@ -14,9 +14,8 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -50,9 +49,7 @@ class AuditTrailTest {
         Path file = directory.resolve("secret");
         Secret.create(file);
         secret = Secret.load(file);
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.62.9.1"))) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
     }
 
     @AfterEach

@@ -23,6 +23,7 @@ import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.pki.Pem;
 import io.understudy.pki.PrivateKeys;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -100,10 +101,7 @@ class HttpsSupervisorTest {
 
     @Test
     void aListenerThatAnswersLateEndsTheFault() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         late = true;
         start(port);
         awaitFaults("HTTPS_FAILED");

@@ -9,6 +9,7 @@ import io.understudy.alerts.config.AlertSettings.AgentSettings;
 import io.understudy.alerts.config.AlertSettingsFile;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterView;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class SnmpAgentTest {
                           "what": {"text": "alpha serves %s"}, "next": {"text": "Start beta."}}}
             """;
 
-    private final int port = TrapReceiver.freePort();
+    private final int port = FreePorts.next();
     private final SnmpAgentSupervisor agent;
 
     SnmpAgentTest() throws IOException {

@@ -8,6 +8,7 @@ import io.understudy.alerts.config.AlertDestination;
 import io.understudy.alerts.config.AlertSettingsFile;
 import io.understudy.alerts.rule.NotificationText;
 import io.understudy.core.node.NodeName;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -121,11 +122,7 @@ class SnmpSenderTest {
     void anInformThatNobodyConfirmsFailsInTime() throws Exception {
         AlertDestination nobody =
                 destination(
-                        "127.0.0.1:" + TrapReceiver.freePort(),
-                        "version",
-                        "v2c",
-                        "community",
-                        "secret");
+                        "127.0.0.1:" + FreePorts.next(), "version", "v2c", "community", "secret");
         long begun = System.nanoTime();
         assertThrows(IOException.class, () -> post.send(nobody, List.of(text("x")), taken::add));
         Timing.recordSince("an unconfirmed SNMP inform fails", begun, NotificationSender.LIMIT);

@@ -2,9 +2,8 @@ package io.understudy.alerts.delivery;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ final class TrapReceiver implements AutoCloseable {
      * @param lines of its configuration, beside who may send
      */
     TrapReceiver(Path directory, String... lines) throws IOException, InterruptedException {
-        port = freePort();
+        port = FreePorts.next();
         output = directory.resolve("traps-" + port);
         Path settings = directory.resolve("snmptrapd-" + port + ".conf");
         List<String> all = new ArrayList<>(List.of(lines));
@@ -44,12 +43,6 @@ final class TrapReceiver implements AutoCloseable {
         command.environment().put("MIBS", "");
         process = command.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         await("NET-SNMP version");
-    }
-
-    static int freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
-        }
     }
 
     String address() {

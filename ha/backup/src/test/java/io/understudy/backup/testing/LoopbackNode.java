@@ -25,10 +25,9 @@ import io.understudy.node.access.StandbyContents;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.storage.replica.BaseBackups;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -36,7 +35,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -113,25 +111,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
 
     /** Returns a port that is free on both nodes, with the three after it. */
     public static int freePort() {
-        Random random = new Random(System.nanoTime() ^ ProcessHandle.current().pid());
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int port = 20_000 + 4 * random.nextInt(3_000);
-            if (MEMBERS.stream().allMatch(m -> free(m.address(), port))) {
-                return port;
-            }
-        }
-        throw new IllegalStateException("no free ports on 127.84.3.x");
-    }
-
-    private static boolean free(String address, int port) {
-        try (ServerSocket peer = new ServerSocket();
-                ServerSocket transfer = new ServerSocket()) {
-            peer.bind(new InetSocketAddress(address, port + 1));
-            transfer.bind(new InetSocketAddress(address, port + 3));
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return FreePorts.block(4);
     }
 
     public static String address(NodeName name) {

@@ -22,10 +22,9 @@ import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.node.NodeConfiguration.Role;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.testing.Configured;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -105,9 +104,7 @@ public final class TransferFixture implements AutoCloseable, Acceptance {
             arrivals.close();
             server.close();
         }
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(ADDRESS))) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         server = new PeerServer(node(BETA, port), SECRET, "");
         arrivals = new SetArrivals(server, this);
         server.start();

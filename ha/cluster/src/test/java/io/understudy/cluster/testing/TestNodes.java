@@ -6,6 +6,7 @@ import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.node.NodeConfiguration.Role;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.testing.Configured;
+import io.understudy.testsupport.FreePorts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class TestNodes {
     }
 
     public static TestNodes onFreePorts() {
-        return new TestNodes(FreePorts.onAll(WIDE.stream().map(Member::address).toList()));
+        return new TestNodes(FreePorts.block(4));
     }
 
     public static TestNodes at(int clusterPort) {

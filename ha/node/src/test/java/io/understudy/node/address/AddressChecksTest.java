@@ -17,10 +17,9 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Messages;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -54,9 +53,7 @@ class AddressChecksTest {
         Path file = directory.resolve("secret");
         Secret.create(file);
         secret = Secret.load(file);
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.62.9.1"))) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         member(BETA);
         alpha = member(ALPHA);
         // On a busy host, the first TLS handshake takes longer than a check waits.

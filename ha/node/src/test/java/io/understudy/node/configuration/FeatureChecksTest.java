@@ -12,9 +12,8 @@ import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.os.io.ResourceStack;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,9 +51,7 @@ class FeatureChecksTest {
     void startAlpha() throws IOException {
         Secret.create(directory.resolve("secret"));
         secret = Secret.load(directory.resolve("secret"));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.62.10.1"))) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         alpha = checks("alpha", server("alpha"));
     }
 

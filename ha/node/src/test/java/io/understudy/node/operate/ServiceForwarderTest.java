@@ -14,9 +14,8 @@ import io.understudy.core.node.NodeName;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ServiceRequest;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -69,10 +68,7 @@ class ServiceForwarderTest {
                 Secret.load(
                         Files.setPosixFilePermissions(
                                 key, PosixFilePermissions.fromString("rw-------")));
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.62.18.1"))) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         alpha = new PeerServer(node("alpha", 1, port), secret, "");
         beta = new PeerClient(node("beta", 2, port), secret, "");
     }

@@ -11,9 +11,8 @@ import io.understudy.core.config.publish.Publication;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.os.process.Command;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +66,7 @@ class DnsPublisherTest {
 
     @BeforeAll
     static void startBind() throws IOException {
-        port = freePort();
+        port = FreePorts.next();
         key = Files.writeString(directory.resolve("dns.key"), newKey());
         Files.writeString(directory.resolve("zone"), ZONE);
         Path file =
@@ -84,12 +83,6 @@ class DnsPublisherTest {
     @AfterAll
     static void stopBind() throws InterruptedException {
         named.destroyForcibly().waitFor();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     private static String newKey() {
@@ -212,7 +205,7 @@ class DnsPublisherTest {
                 publisher("campus", "nms.example.net", key, port, "192.0.2.1")::checkPrerequisites);
         assertFails(
                 "publish.dns-silent",
-                publisher("campus", "nms.example.org", key, freePort(), "192.0.2.1")
+                publisher("campus", "nms.example.org", key, FreePorts.next(), "192.0.2.1")
                         ::checkPrerequisites);
         assertFails("publish.dns-key-rejected", withKey(newKey())::checkPrerequisites);
     }

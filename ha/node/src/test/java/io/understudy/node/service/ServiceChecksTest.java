@@ -15,9 +15,8 @@ import io.understudy.core.node.NodeName;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.Spawner;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -48,9 +47,7 @@ class ServiceChecksTest {
         Path file = directory.resolve("secret");
         Secret.create(file);
         secret = Secret.load(file);
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.62.8.1"))) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
     }
 
     @AfterEach

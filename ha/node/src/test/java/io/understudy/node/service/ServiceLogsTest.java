@@ -16,9 +16,8 @@ import io.understudy.core.view.LogSource;
 import io.understudy.json.Json;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.ServiceLogView;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -92,10 +91,7 @@ class ServiceLogsTest {
                 Secret.load(
                         Files.setPosixFilePermissions(
                                 key, PosixFilePermissions.fromString("rw-------")));
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.62.17.1"))) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         try (PeerServer alpha = new PeerServer(node("alpha", 1, port), secret, "");
                 PeerServer beta = new PeerServer(node("beta", 2, port), secret, "");
                 PeerClient client = new PeerClient(node("beta", 2, port), secret, "")) {

@@ -25,6 +25,7 @@ import io.understudy.storage.postgresql.SharedBinaries;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.testsupport.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -101,7 +102,7 @@ class SplitCopiesTest {
     @BeforeEach
     void createPair() throws Exception {
         directory.toFile().setExecutable(true, false);
-        pair = new DatabasePair(directory, SharedBinaries.get(), DatabasePair.freePort());
+        pair = new DatabasePair(directory, SharedBinaries.get(), FreePorts.next());
         loser = node(pair.alpha);
         winner = node(pair.beta);
         splits = new SplitService(winner, () -> List.of(loser), log);

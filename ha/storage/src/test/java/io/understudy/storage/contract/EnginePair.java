@@ -31,11 +31,11 @@ import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.Upstream;
+import io.understudy.testsupport.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -77,9 +77,7 @@ final class EnginePair implements AutoCloseable {
     }
 
     EnginePair(Path directory, Installer installer) throws Exception {
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         Member first = new Member(NodeName.of("alpha"), "127.84.0.1");
         Member second = new Member(NodeName.of("beta"), "127.84.0.2");
         alpha = new Node(directory.resolve("alpha"), installer, first, second);

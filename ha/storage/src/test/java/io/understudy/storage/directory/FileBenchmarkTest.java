@@ -3,6 +3,7 @@ package io.understudy.storage.directory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.testsupport.BenchmarkComparison;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
@@ -28,7 +29,7 @@ class FileBenchmarkTest {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void manyFilesAndALargeOneFitIntoASmallHeap() throws Throwable {
         Files.createDirectories(directory.resolve("alpha/site"));
-        int port = TestNode.freePort();
+        int port = FreePorts.next();
         Process standby = TestNode.startProcess(directory.resolve("beta"), port, 0, "standby");
         Process active = null;
         try {

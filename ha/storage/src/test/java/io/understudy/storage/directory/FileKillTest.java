@@ -2,6 +2,7 @@ package io.understudy.storage.directory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -30,7 +31,7 @@ class FileKillTest {
         long seed = Long.getLong("understudy.seed", System.nanoTime());
         System.out.println("-Dunderstudy.seed=" + seed);
         Random random = new Random(seed);
-        int port = TestNode.freePort();
+        int port = FreePorts.next();
         Process[] nodes = {start(0, port), start(1, port)};
         Path source = directory.resolve("0/site");
         Path target = directory.resolve("1/site");

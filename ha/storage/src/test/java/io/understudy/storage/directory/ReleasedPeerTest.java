@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.core.lease.Epoch;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
@@ -84,7 +85,7 @@ class ReleasedPeerTest extends FilePair {
 
     @Test
     void aReleasedStandbyGetsAModeThatNeedsNoAclUntilItIsUpgraded() throws Exception {
-        alpha.peerPort = TestNode.freePort();
+        alpha.peerPort = FreePorts.next();
         startReleased(beta, alpha.peerPort, 0, "standby");
         sh(alpha.root, "echo 1 > log; echo 2 > f; chmod 600 f; setfacl -m u:nobody:rw f");
         sh(beta.root, "echo own > own.tmp");

@@ -193,12 +193,6 @@ final class TestNode implements AutoCloseable {
         assertEquals("synced", active.inputReader().readLine());
     }
 
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     /** Prints a line when it is ready, and another after each sync that standard input asks for. */
     public static void main(String[] arguments) throws Exception {
         try (TestNode node = new TestNode(Path.of(arguments[0]), Integer.parseInt(arguments[1]))) {

@@ -9,6 +9,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.testsupport.FreePorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -47,7 +48,7 @@ class CopiesAnewTest {
     void a_new_copy_that_does_not_work_is_neither_made_again_at_once_nor_kept() throws Exception {
         PostgresBinaries binaries = SharedBinaries.get();
         directory.toFile().setExecutable(true, false);
-        try (DatabasePair pair = new DatabasePair(directory, binaries, DatabasePair.freePort())) {
+        try (DatabasePair pair = new DatabasePair(directory, binaries, FreePorts.next())) {
             DatabasePair.Side alpha = pair.alpha;
             DatabasePair.Side beta = pair.beta;
             alpha.engine.primary(EPOCH, ReplicationMode.ASYNCHRONOUS, true, LIMIT);

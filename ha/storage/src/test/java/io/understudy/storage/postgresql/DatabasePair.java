@@ -21,9 +21,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -32,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -87,30 +83,6 @@ public final class DatabasePair implements AutoCloseable {
         Member b = new Member(NodeName.of("beta"), "127.82.0.2");
         alpha = new Side(directory.resolve("alpha"), binaries, port, secret, a, b);
         beta = new Side(directory.resolve("beta"), others, port, secret, b, a);
-    }
-
-    /**
-     * Returns a port that no other run of these tests has: below those that the kernel gives to
-     * outgoing connections, on the addresses of both networks.
-     */
-    public static int freePort() {
-        Random random = new Random(System.nanoTime() ^ ProcessHandle.current().pid());
-        return random.ints(200, 23_000, 32_000)
-                .filter(
-                        port ->
-                                Stream.of("127.82.0.1", "127.82.0.2", "127.83.0.1", "127.83.0.2")
-                                        .allMatch(address -> isFree(address, port)))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean isFree(String address, int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(InetAddress.getByName(address), port));
-            return true;
-        } catch (IOException taken) {
-            return false;
-        }
     }
 
     /** A node's address on the second network. */

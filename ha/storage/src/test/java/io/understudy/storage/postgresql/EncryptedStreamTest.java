@@ -14,6 +14,7 @@ import io.understudy.os.process.Account;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.Upstream;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class EncryptedStreamTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofSeconds(2);
     private static final Epoch EPOCH = new Epoch(2);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
 
     @TempDir(factory = QuickDirectory.class)
     static Path directory;

@@ -13,6 +13,7 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.snapshot.Sql;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,7 +31,7 @@ class KeptAwayTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Epoch FIRST = new Epoch(2);
     private static final Epoch SECOND = new Epoch(4);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
 
     @TempDir(factory = QuickDirectory.class)
     Path directory;

@@ -9,6 +9,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.storage.replica.BundledBackups;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeptCopiesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
     private static final String MARK = "what nobody may change";
 
     @TempDir(factory = QuickDirectory.class)

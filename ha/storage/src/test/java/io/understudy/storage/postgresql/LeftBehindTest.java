@@ -10,6 +10,7 @@ import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.snapshot.Sql;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LeftBehindTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final int PORT = DatabasePair.freePort();
-    private static final int OWN_PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
+    private static final int OWN_PORT = FreePorts.next();
 
     @TempDir(factory = QuickDirectory.class)
     Path directory;

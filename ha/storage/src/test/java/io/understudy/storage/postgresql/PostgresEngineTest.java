@@ -18,6 +18,7 @@ import io.understudy.storage.replica.StaleEpochException;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.storage.snapshot.Sql;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresEngineTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
 
     private static PostgresBinaries binaries;
 

@@ -13,6 +13,7 @@ import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.snapshot.Sql;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RolePasswordsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
     private static final String COUNT = "SELECT count(*) FROM rows";
 
     @TempDir(factory = QuickDirectory.class)

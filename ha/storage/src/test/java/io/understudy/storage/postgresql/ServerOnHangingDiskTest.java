@@ -12,6 +12,7 @@ import io.understudy.host.process.FrozenDisk;
 import io.understudy.host.process.StopMode;
 import io.understudy.os.process.ProcessId;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.testsupport.Timing;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerOnHangingDiskTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
     private static final Epoch TWO = new Epoch(2);
 
     @TempDir(factory = QuickDirectory.class)

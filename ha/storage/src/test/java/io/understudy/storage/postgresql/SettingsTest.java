@@ -15,6 +15,7 @@ import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,7 +60,7 @@ class SettingsTest {
 
     @BeforeEach
     void open() throws Exception {
-        pair = new DatabasePair(directory, binaries, DatabasePair.freePort());
+        pair = new DatabasePair(directory, binaries, FreePorts.next());
         alpha = pair.alpha;
         beta = pair.beta;
         alpha.engine.primary(FIRST, ReplicationMode.ASYNCHRONOUS, true, LIMIT);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class SlotTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final int ROUNDS = 300;
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
 
     private final ExecutorService keepers = Executors.newFixedThreadPool(2);
 

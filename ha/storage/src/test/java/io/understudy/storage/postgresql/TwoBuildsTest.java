@@ -8,6 +8,7 @@ import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.process.StopMode;
 import io.understudy.storage.replica.Progress;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +27,7 @@ class TwoBuildsTest {
     private static final String VARIABLE = "UNDERSTUDY_TEST_POSTGRESQL";
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
 
     /** Where PostgreSQL notes by which rules it sorted, and what the present build's are. */
     private static final String OTHER_ORDER =

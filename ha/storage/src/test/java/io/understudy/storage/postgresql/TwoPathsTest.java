@@ -8,6 +8,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.Upstream;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.testsupport.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class TwoPathsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Epoch EPOCH = new Epoch(2);
-    private static final int PORT = DatabasePair.freePort();
+    private static final int PORT = FreePorts.next();
 
     /** On which nobody listens. */
     private static final String NOWHERE = "127.83.0.99";

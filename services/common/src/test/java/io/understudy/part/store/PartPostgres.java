@@ -1,10 +1,9 @@
 package io.understudy.part.store;
 
 import io.understudy.testsupport.EmbeddedPostgres;
+import io.understudy.testsupport.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -25,9 +24,7 @@ public class PartPostgres implements AutoCloseable {
 
     public PartPostgres() throws Exception {
         directory = EmbeddedPostgres.createDirectory();
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         String data = directory.resolve("data").toString();
         EmbeddedPostgres.initialize(Path.of(data), USER);
         server =

@@ -16,6 +16,7 @@ import io.understudy.devices.push.PushLimits;
 import io.understudy.devices.push.PushOutcome;
 import io.understudy.devices.push.PushOutcome.End;
 import io.understudy.devices.push.PushTrouble.Cause;
+import io.understudy.testsupport.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +50,7 @@ class AgentPushTest {
         visits = new DeviceVisits(ShellPushTest.templates(), PushLimits.USUAL, new Random(1));
         snmp = new NetSnmp(directory);
         snmp.startAgent();
-        port = NetSnmp.freePort();
+        port = FreePorts.next();
     }
 
     @AfterEach

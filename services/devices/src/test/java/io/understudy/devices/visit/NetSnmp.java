@@ -3,9 +3,8 @@ package io.understudy.devices.visit;
 import io.understudy.devices.intent.HiddenWord;
 import io.understudy.devices.push.DeviceAccess;
 import io.understudy.devices.push.DeviceKey;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +31,7 @@ final class NetSnmp {
 
     NetSnmp(Path directory) throws IOException {
         this.directory = directory;
-        port = freePort();
+        port = FreePorts.next();
         Files.createDirectories(directory.resolve("kept"));
         Files.writeString(
                 directory.resolve("snmpd.conf"),
@@ -51,12 +50,6 @@ final class NetSnmp {
 
     static boolean isInstalled() {
         return Files.isExecutable(AGENT) && Files.isExecutable(RECEIVER);
-    }
-
-    static int freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private Process start(Path log, Map<String, String> environment, String... command)

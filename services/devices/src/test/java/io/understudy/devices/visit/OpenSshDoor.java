@@ -3,9 +3,8 @@ package io.understudy.devices.visit;
 import io.understudy.devices.intent.HiddenWord;
 import io.understudy.devices.push.DeviceAccess;
 import io.understudy.devices.push.DeviceKey;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,9 +20,7 @@ final class OpenSshDoor implements AutoCloseable {
 
     OpenSshDoor(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         for (String key : new String[] {"host", "user"}) {
             run("ssh-keygen", "-q", "-t", "ecdsa", "-N", "", "-f", directory + "/" + key);
         }

@@ -20,10 +20,9 @@ import io.understudy.part.store.Connections;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.part.store.SealedSecrets;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.io.StringReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -75,9 +74,7 @@ public class LicenceDaemon implements AutoCloseable {
         database =
                 new PartDatabase(
                         postgres.place().addresses(), name, postgres.place().user(), "", "test");
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(VIRTUAL))) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         Files.writeString(
                 directory.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
         start("alpha", "machine-1", "large");

@@ -11,8 +11,8 @@ import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.aaa.store.RadiusTables;
 import io.understudy.part.store.PartDatabase;
+import io.understudy.testsupport.FreePorts;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -199,10 +199,7 @@ class SessionPlacesTest {
 
     @Test
     void withoutADatabaseEverybodyHasAPlaceAndTheRecordSaysWhy() throws Exception {
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.next();
         try (SessionPlaces alone =
                 server(new PartDatabase("127.0.0.1:" + nobody, "radius", "radius", "", "test"))) {
             for (int i = 0; i < 3; i++) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.part.store.BoundSql;
 import io.understudy.testsupport.EmbeddedPostgres;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -46,8 +47,8 @@ final class BenchmarkServers {
     record CpuTime(Duration understudy, Duration database, Duration freeRadius) {}
 
     BenchmarkServers() throws IOException {
-        ourPort = RadiusHere.freePort();
-        theirPort = RadiusHere.freePort();
+        ourPort = FreePorts.next();
+        theirPort = FreePorts.next();
         directory = Files.createTempDirectory("understudy-benchmark-");
         running.push(() -> EmbeddedPostgres.delete(directory));
     }
@@ -97,9 +98,7 @@ final class BenchmarkServers {
                         database.name=benchmark
                         """
                                 .formatted(
-                                        ourPort,
-                                        RadiusHere.freePort(),
-                                        postgres.place().addresses()));
+                                        ourPort, FreePorts.next(), postgres.place().addresses()));
         ours = new RadiusProcess(settings, "-Xmx1g", "-XX:-UsePerfData");
         running.push(ours::kill);
         await("the tables")

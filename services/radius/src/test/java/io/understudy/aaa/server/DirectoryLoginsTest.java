@@ -26,6 +26,7 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.tacacs.TacacsClient;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -252,10 +253,7 @@ class DirectoryLoginsTest {
 
     /** Starts the server; a line of {@code more} overrides one of the usual settings. */
     private void start(String servers, String more) throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         Files.writeString(directory.resolve("reader"), READERS_PASSWORD + "\n");
         String settings =
                 """

@@ -1,10 +1,9 @@
 package io.understudy.aaa.server;
 
+import io.understudy.testsupport.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +13,9 @@ final class PlainFreeRadius implements Closeable {
 
     static final String SECRET = "of-the-home-server";
 
-    private final int authPort = RadiusHere.freePort();
-    private final int acctPort = RadiusHere.freePort();
-    private final int tlsPort = freeTcpPort();
+    private final int authPort = FreePorts.next();
+    private final int acctPort = FreePorts.next();
+    private final int tlsPort = FreePorts.next();
     private final Path directory;
     private Process process;
 
@@ -33,12 +32,6 @@ final class PlainFreeRadius implements Closeable {
                             + new String(template.readAllBytes(), StandardCharsets.UTF_8));
         }
         start();
-    }
-
-    static int freeTcpPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     void start() throws IOException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
+import io.understudy.testsupport.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -83,7 +84,7 @@ class ProxyingTest {
         OPEN.push(first);
         home = new PlainFreeRadius(directory.resolve("home"));
         OPEN.push(home);
-        radSecPort = PlainFreeRadius.freeTcpPort();
+        radSecPort = FreePorts.next();
         Files.writeString(directory.resolve("secret"), PlainFreeRadius.SECRET + "\r\n");
         Files.writeString(
                 directory.resolve("proxy.yaml"),
@@ -247,7 +248,7 @@ class ProxyingTest {
 
     @Test
     void radsecproxyBringsLoginsAndAccounting() throws Exception {
-        int port = RadiusHere.freePort();
+        int port = FreePorts.next();
         Files.writeString(
                 directory.resolve("radsecproxy.conf"),
                 """

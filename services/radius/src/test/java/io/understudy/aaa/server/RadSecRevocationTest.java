@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
+import io.understudy.testsupport.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ class RadSecRevocationTest {
     }
 
     private void start(String more) throws IOException {
-        port = PlainFreeRadius.freeTcpPort();
+        port = FreePorts.next();
         String settings =
                 """
                 radsec.port=%d

@@ -10,6 +10,7 @@ import io.understudy.aaa.device.AccessSwitch;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.aaa.view.RadiusStatistics;
 import io.understudy.part.health.Health;
+import io.understudy.testsupport.FreePorts;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -93,9 +94,9 @@ class RadiusControlPortTest {
             Files.writeString(
                     settings,
                     "node.name=alpha\nradius.addresses=127.0.0.1\nradius.auth-port="
-                            + RadiusHere.freePort()
+                            + FreePorts.next()
                             + "\nradius.acct-port="
-                            + RadiusHere.freePort()
+                            + FreePorts.next()
                             + "\ndatabase.addresses="
                             + postgres.place().addresses()
                             + "\ndata.directory=data\nradius.max-users=1\n");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.understudy.aaa.packet.Packet;
 import io.understudy.part.health.Health;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -52,14 +53,14 @@ class RadiusHealthTest {
                         radius.policy-file=policy.yaml
                         data.directory=data
                         """
-                                .formatted(VIRTUAL, port, RadiusHere.freePort()));
+                                .formatted(VIRTUAL, port, FreePorts.next()));
         return RadiusSettings.read(
                 file, Map.of("UNDERSTUDY_STATE_FILE", state.toString()), "alpha");
     }
 
     @Test
     void isHealthyWithoutAnyDeviceAndLogsNoLogin() throws IOException {
-        try (RadiusServer server = start("alpha", RadiusHere.freePort())) {
+        try (RadiusServer server = start("alpha", FreePorts.next())) {
             assertEquals(Health.HEALTHY, server.checkHealth());
         }
         assertFalse(Files.exists(directory.resolve("data/logins.log")));
@@ -93,7 +94,7 @@ class RadiusHealthTest {
                 };
         RadiusHealth health =
                 new RadiusHealth(
-                        settings("beta", RadiusHere.freePort()),
+                        settings("beta", FreePorts.next()),
                         listening,
                         new SecureRandom(),
                         nanos::get);

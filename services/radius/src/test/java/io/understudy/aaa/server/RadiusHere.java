@@ -4,6 +4,7 @@ import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.part.health.Health;
 import io.understudy.part.health.ServiceFault;
+import io.understudy.testsupport.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -30,8 +31,8 @@ final class RadiusHere implements Closeable {
     private final int limit;
     private final String more;
     private final DatagramSocket device = new DatagramSocket(0, LOOPBACK);
-    private final int loginPort = freePort();
-    private final int accountingPort = freePort();
+    private final int loginPort = FreePorts.next();
+    private final int accountingPort = FreePorts.next();
     private RadiusServer server;
 
     RadiusHere(Path directory, String policy) throws IOException {
@@ -51,12 +52,6 @@ final class RadiusHere implements Closeable {
         this.more = more;
         Files.writeString(directory.resolve("policy.yaml"), policy);
         start();
-    }
-
-    static int freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, LOOPBACK)) {
-            return socket.getLocalPort();
-        }
     }
 
     private void start() throws IOException {

@@ -11,6 +11,7 @@ import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.aaa.tacacs.TacacsClient;
 import io.understudy.part.store.PartDatabase;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -56,9 +57,7 @@ class ServersWithDatabaseTest {
         Files.writeString(
                 directory.resolve("key"), "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=\n");
         for (int i = 0; i < ports.length; i++) {
-            try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-                ports[i] = free.getLocalPort();
-            }
+            ports[i] = FreePorts.next();
         }
         for (int i = 0; i < 2; i++) {
             Path settings = directory.resolve("node" + i);
@@ -108,7 +107,11 @@ class ServersWithDatabaseTest {
             TimeUnit.MILLISECONDS.sleep(100);
             found = postgres.query(query);
         }
-        assertEquals(wanted, found, query + "\n" + servers.get(0).log() + servers.get(1).log());
+        assertEquals(wanted, found, query + "\n" + logs());
+    }
+
+    private String logs() throws IOException {
+        return servers.get(0).log() + servers.get(1).log();
     }
 
     private void addDevice() throws Exception {
@@ -152,7 +155,7 @@ class ServersWithDatabaseTest {
                     return answer;
                 }
             }
-            throw new IOException("no answer");
+            throw new IOException("no answer\n" + logs());
         }
 
         private Packet answer(byte[] request) throws IOException, MalformedPacketException {
@@ -273,14 +276,7 @@ class ServersWithDatabaseTest {
                         + " ('alice', 'Cleartext-Password', ':=', 'right'),"
                         + " ('bob', 'Cleartext-Password', ':=', 'right')");
         try (Device device = new Device(3)) {
-            // Each server reads the tables at its own moment.
-            long end = System.nanoTime() + LIMIT;
-            for (int port : new int[] {ports[0], ports[2]}) {
-                while (device.login("bob", "right", port).code() != Packet.ACCESS_ACCEPT
-                        && System.nanoTime() < end) {
-                    TimeUnit.MILLISECONDS.sleep(50);
-                }
-            }
+            device.awaitAccepted("bob");
             assertEquals(Packet.ACCESS_ACCEPT, device.login("alice", "right", ports[0]).code());
             assertEquals(Packet.ACCESS_REJECT, device.login("alice", "wrong", ports[2]).code());
             device.account("Start", "1", "alice", 0, ports[1]);

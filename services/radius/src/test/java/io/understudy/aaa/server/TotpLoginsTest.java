@@ -16,10 +16,9 @@ import io.understudy.otp.OtpToken;
 import io.understudy.otp.Totp;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.SealedSecrets;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,9 +71,7 @@ class TotpLoginsTest {
         postgres = new Postgres();
         Files.writeString(
                 directory.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            tacacsPort = free.getLocalPort();
-        }
+        tacacsPort = FreePorts.next();
         alpha = server("alpha", postgres.place().addresses(), "tacacs.port=" + tacacsPort);
         beta = server("beta", postgres.place().addresses(), "");
         await().atMost(Duration.ofSeconds(60))

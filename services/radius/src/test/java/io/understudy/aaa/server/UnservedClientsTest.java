@@ -11,6 +11,7 @@ import io.understudy.aaa.traffic.ActivityRepository;
 import io.understudy.aaa.traffic.ClientActivity;
 import io.understudy.part.health.Health;
 import io.understudy.part.store.Connections;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.DatagramSocket;
@@ -110,7 +111,7 @@ class UnservedClientsTest {
 
     @Test
     void misconfiguredClientsAreFaultsUntilTheyAreCorrected() throws Exception {
-        int tacacs = PlainFreeRadius.freeTcpPort();
+        int tacacs = FreePorts.next();
         try (RadiusHere radius =
                 new RadiusHere(directory, POLICY, 5_000, "tacacs.port=" + tacacs)) {
             awaitFaults(
@@ -141,7 +142,7 @@ class UnservedClientsTest {
     void failuresOfOtherServersAndOfTlsAreFaults() throws Exception {
         new TestAuthority(directory, "authority").sign("radsec", "radius.test");
         Files.writeString(directory.resolve("secret"), "of-the-home-server");
-        int radSec = PlainFreeRadius.freeTcpPort();
+        int radSec = FreePorts.next();
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (DatagramSocket silentHome = new DatagramSocket(0, loopback);
                 ServerSocket silentDirectory = new ServerSocket(0, 50, loopback)) {

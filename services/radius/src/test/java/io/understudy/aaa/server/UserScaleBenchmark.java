@@ -11,6 +11,7 @@ import io.understudy.aaa.store.SecretEncryption;
 import io.understudy.aaa.store.TableMaintenance;
 import io.understudy.part.store.SealedSecrets;
 import io.understudy.testsupport.EmbeddedPostgres;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -41,7 +42,7 @@ public final class UserScaleBenchmark {
     private final Postgres postgres;
     private final Path directory;
     private final int users;
-    private final int port = RadiusHere.freePort();
+    private final int port = FreePorts.next();
     private final Random random = new Random(1);
     private final RadiusRequests requests = new RadiusRequests(random, SECRET);
 
@@ -134,7 +135,7 @@ public final class UserScaleBenchmark {
                 List.of(
                         "radius.addresses=127.0.0.1",
                         "radius.auth-port=" + port,
-                        "radius.acct-port=" + RadiusHere.freePort(),
+                        "radius.acct-port=" + FreePorts.next(),
                         "radius.key-file=key",
                         "database.addresses=" + postgres.place().addresses()));
     }

@@ -2,9 +2,8 @@ package io.understudy.aaa.session;
 
 import io.understudy.part.store.PartDatabase;
 import io.understudy.testsupport.EmbeddedPostgres;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -34,9 +33,7 @@ public final class Postgres implements AutoCloseable {
     public Postgres(boolean sync) throws Exception {
         this.sync = "fsync=" + (sync ? "on" : "off");
         directory = EmbeddedPostgres.createDirectory();
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         EmbeddedPostgres.initialize(directory.resolve("data"), "radius");
         start();
         query("CREATE DATABASE radius", "postgres");
@@ -46,9 +43,7 @@ public final class Postgres implements AutoCloseable {
     public Postgres(Postgres primary) throws Exception {
         sync = primary.sync;
         directory = EmbeddedPostgres.createDirectory();
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         primary.server.destroy();
         if (!primary.server.waitFor(60, TimeUnit.SECONDS)) {
             throw new IOException("the primary still has clients");

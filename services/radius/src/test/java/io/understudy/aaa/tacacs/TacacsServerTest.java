@@ -20,10 +20,10 @@ import io.understudy.aaa.policy.PolicyFile;
 import io.understudy.aaa.traffic.ClientTraffic;
 import io.understudy.aaa.traffic.PortMonitor;
 import io.understudy.aaa.traffic.Protocol;
+import io.understudy.testsupport.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,9 +126,7 @@ class TacacsServerTest {
                         ZoneOffset.UTC);
         assertEquals(List.of(), policy.problems());
         journal = new Journal(directory.resolve("journal"), new Journal.Limits(1 << 20, 1 << 22));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         server =
                 new TacacsServer(
                         port,

@@ -17,6 +17,7 @@ import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.join.JoinDoor;
+import io.understudy.testsupport.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,9 +54,7 @@ class RestoreClusterCommandTest {
 
     @BeforeEach
     void start() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.85.7.1"))) {
-            port = free.getLocalPort() - 4;
-        }
+        port = FreePorts.block(5);
         writeArchive(List.of(host("alpha", 1), host("beta", 2)));
     }
 

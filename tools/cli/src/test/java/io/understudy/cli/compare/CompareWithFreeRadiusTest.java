@@ -13,9 +13,8 @@ import io.understudy.cli.Terminal;
 import io.understudy.cli.freeradius.SourceSite;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.part.store.PartPostgres;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -82,7 +81,7 @@ class CompareWithFreeRadiusTest {
         assumeTrue(Files.isReadable(Path.of("/etc/freeradius/3.0/policy.d")), "needs root");
         freeRadius = new SourceSite(directory.resolve("old"), OLD_SITE.lines().toList());
         postgres = new PartPostgres();
-        port = freePort();
+        port = FreePorts.next();
         Path settings =
                 Files.writeString(
                         directory.resolve("radius.properties"),
@@ -94,7 +93,7 @@ class CompareWithFreeRadiusTest {
                         database.name=postgres
                         database.user=part
                         """
-                                .formatted(port, freePort(), postgres.place().addresses()));
+                                .formatted(port, FreePorts.next(), postgres.place().addresses()));
         server =
                 new RadiusServer(
                         RadiusSettings.read(settings, Map.of(), "host"), Clock.systemDefaultZone());
@@ -113,12 +112,6 @@ class CompareWithFreeRadiusTest {
             if (started != null) {
                 started.close();
             }
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
+import io.understudy.testsupport.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,9 +42,7 @@ public final class SourceSite implements AutoCloseable {
     public SourceSite(Path directory, List<String> lines) throws IOException {
         this.directory = Files.createDirectories(directory).toAbsolutePath();
         this.lines = lines;
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
         writeFiles();
         process =
                 new ProcessBuilder(

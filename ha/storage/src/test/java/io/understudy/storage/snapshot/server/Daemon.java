@@ -7,9 +7,8 @@ import io.understudy.host.process.Spawner;
 import io.understudy.os.process.Account;
 import io.understudy.os.process.CommandResult;
 import io.understudy.storage.snapshot.Access;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -46,9 +45,7 @@ final class Daemon implements AutoCloseable {
         if (account.isPresent()) {
             account.get().own(directory);
         }
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.next();
     }
 
     /** Returns the same at a port where nobody listens. */
