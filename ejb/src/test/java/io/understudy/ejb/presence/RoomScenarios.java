@@ -6,6 +6,7 @@ import static io.understudy.ejb.presence.PresenceBench.ALPHA;
 import static io.understudy.ejb.presence.PresenceBench.B;
 import static io.understudy.ejb.presence.PresenceBench.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -292,16 +293,62 @@ interface RoomScenarios {
                                 "<query xmlns='http://jabber.org/protocol/disco#items'/>")
                         .contains(room));
 
-        ann.ok("set", room, "<query xmlns='" + MUC + "#owner'><destroy/></query>");
-        PresenceBench.until(
-                "the room is gone",
-                () ->
-                        pair().postgres
-                                .query("SELECT count(*) FROM muc_room WHERE name = 'lunch'")
-                                .equals("0"));
+        destroy(ann, "lunch");
         ChatDevice cy = pair().online("cy", "desk", A);
-        cy.iq("get", room, "<query xmlns='http://jabber.org/protocol/disco#info'/>");
         join(cy, room, "cy", "");
         assertEquals(List.of(), cy.archive(room));
+    }
+
+    private void destroy(ChatDevice owner, String name) throws Exception {
+        owner.ok("set", room(name), "<query xmlns='" + MUC + "#owner'><destroy/></query>");
+        PresenceBench.until("the room is gone", () -> !exists(name));
+        owner.iq("get", room(name), "<query xmlns='http://jabber.org/protocol/disco#info'/>");
+    }
+
+    private boolean exists(String name) throws Exception {
+        return !pair().postgres
+                .query("SELECT count(*) FROM muc_room WHERE name = '" + name + "'")
+                .equals("0");
+    }
+
+    @Test
+    default void occupantsOfADestroyedRoomHaveNoAccessToTheNextOfThatName() throws Exception {
+        String room = room("reused");
+        ChatDevice ann = pair().online("ann", "desk", A);
+        ChatDevice bob = pair().online("bob", "desk", B);
+        ChatDevice cy = pair().online("cy", "desk", A);
+        join(ann, room, "ann", "");
+        join(bob, room, "bob", "");
+        pair().bench.link(false);
+        destroy(ann, "reused");
+        say(bob, room, "between");
+        join(cy, room, "cy", "");
+        say(ann, room, "intruder");
+        say(cy, room, "secret");
+
+        bob.sees("<destroy");
+        pair().bench.link(true);
+        assertEquals(List.of("secret"), cy.archive(room));
+        cy.chat("ann", "last");
+        cy.chat("bob", "last");
+        assertFalse(ann.textsUpTo("last").contains("secret"));
+        assertFalse(bob.textsUpTo("last").contains("secret"));
+    }
+
+    @Test
+    default void aMoveKeepsOccupantsAfterANewPasswordAndRevivesNoRoom() throws Exception {
+        String room = room("locked");
+        ChatDevice ann = pair().online("ann", "desk", A);
+        join(ann, room("ended"), "ann", "");
+        destroy(ann, "ended");
+        join(ann, room, "ann", "");
+        configure(ann, room, Map.of("passwordprotectedroom", "1", "roomsecret", "new"));
+
+        moveRoomsToBeta(ann, 1);
+
+        say(ann, room, "still here");
+        assertEquals(List.of("still here"), ann.archive(room));
+        assertFalse(exists("ended"));
+        assertJoinAnswer("<not-authorized", pair().online("bob", "desk", B), room);
     }
 }

@@ -58,6 +58,14 @@ public final class PresenceTables {
                         "ALTER TABLE rosterusers ADD COLUMN IF NOT EXISTS approved boolean NOT NULL DEFAULT false;"
                                 + " ALTER TABLE rosterusers ALTER COLUMN approved SET DEFAULT false");
             }
+            // Tells a room from a destroyed one of the same name; ejabberd rewrites created_at.
+            if (BoundSql.number(
+                            connection,
+                            "SELECT count(*) FROM pg_attribute WHERE attrelid = to_regclass('muc_room') AND attname = 'incarnation'")
+                    == 0) {
+                statement.execute(
+                        "ALTER TABLE IF EXISTS muc_room ADD COLUMN incarnation uuid NOT NULL DEFAULT gen_random_uuid()");
+            }
         }
         connection.commit();
     }

@@ -32,8 +32,11 @@ restore_room(Host, Domain, Name) ->
         end
     end).
 
+%% An occupant can store a message until the room's row is gone.
 forget_room(Host, Domain, Name) ->
-    understudy_sql:transaction(fun() -> mod_muc_sql:forget_room(Host, Domain, Name) end).
+    Result = understudy_sql:transaction(fun() -> mod_muc_sql:forget_room(Host, Domain, Name) end),
+    mod_mam_understudy:remove_room(Host, Name, Domain),
+    Result.
 
 get_rooms(Host, Domain) -> mod_muc_sql:get_rooms(Host, Domain).
 

@@ -14,6 +14,8 @@
 -record(occupancy,
         {request :: presence(),
          phase = joining :: joining | rejoining | joined,
+         %% Of the room that was joined; empty until that exists.
+         incarnation :: binary(),
          nick :: binary() | undefined,
          role = none :: atom(),
          %% The last archive ID that was sent to the client.
@@ -41,7 +43,8 @@ sent(#presence{type = available} = Presence, Room, none, State) ->
     case map_size(rooms(State)) < ?MAX_ROOMS of
         true ->
             understudy_room_messages:subscribe(Room),
-            {Presence, store(Room, #occupancy{request = Presence}, State)};
+            Incarnation = understudy_room_messages:incarnation(Room),
+            {Presence, store(Room, #occupancy{request = Presence, incarnation = Incarnation}, State)};
         false ->
             Error = xmpp:err_resource_constraint(<<"Too many rooms are joined">>, <<"en">>),
             {stop, {drop, xmpp_stream_in:send_error(State, Presence, Error)}}
@@ -57,12 +60,18 @@ sent(#presence{type = available} = Presence, Room, #occupancy{request = Former} 
 sent(#presence{type = unavailable} = Presence, Room, _Occupancy, State) ->
     {Presence, leave(Room, State)};
 sent(#message{type = groupchat, to = #jid{lresource = <<>>}, subject = Subject, body = Body} = Message,
-     Room, #occupancy{nick = Nick, role = Role}, State)
+     Room, #occupancy{nick = Nick, role = Role, incarnation = Incarnation} = Known, State)
   when Role == participant orelse Role == moderator, Subject == [] orelse Body /= [] ->
     case understudy_stanzas:is_stored(Message) of
         true ->
-            understudy_sql:or_end(fun() -> understudy_room_messages:post(Room, Nick, Message, State) end),
-            {stop, {drop, understudy_receipts:remember(State)}};
+            Post = fun() -> understudy_room_messages:post(Room, Incarnation, Nick, Message, State) end,
+            case understudy_sql:or_end(Post) of
+                ok ->
+                    {stop, {drop, understudy_receipts:remember(State)}};
+                destroyed ->
+                    Left = destroyed(Room, Known, State),
+                    {stop, {drop, xmpp_stream_in:send_error(Left, Message, xmpp:err_item_not_found())}}
+            end;
         false ->
             {Message, State}
     end;
@@ -74,7 +83,7 @@ sent(Packet, _Room, _Occupancy, State) ->
 on_receive({Packet, State} = Unchanged) when is_tuple(Packet) ->
     case room_of(xmpp:get_from(Packet)) of
         none -> Unchanged;
-        Room -> received(Packet, Room, find(Room, State), State)
+        Room -> received(without_password(Packet), Room, find(Room, State), State)
     end;
 on_receive(Unchanged) ->
     Unchanged.
@@ -88,14 +97,15 @@ received(#presence{type = available, from = #jid{lresource = Nick}} = Presence, 
     Seen = Known#occupancy{occupants = Occupants#{Nick => present}},
     Next = case {xmpp:get_subtag(Presence, #muc_user{}), Nick == Own orelse has_code(Presence, 110)} of
                {#muc_user{items = [#muc_item{role = Role} | _]}, true} ->
-                   Seen#occupancy{nick = Nick, role = Role};
+                   admitted(Room, Seen#occupancy{nick = Nick, role = Role});
                _ ->
                    Seen
            end,
     {Presence, store(Room, Next, State)};
 received(#presence{type = unavailable, from = #jid{lresource = Nick}} = Presence, Room,
          #occupancy{nick = Own, occupants = Occupants} = Known, State) ->
-    case Nick == Own andalso has_code(Presence, 110) andalso not has_code(Presence, 303) of
+    HasLeft = Nick == Own andalso has_code(Presence, 110) andalso not has_code(Presence, 303),
+    case HasLeft orelse is_destruction(Presence) of
         true -> {Presence, leave(Room, State)};
         false ->
             {Presence, store(Room, Known#occupancy{occupants = maps:remove(Nick, Occupants)}, State)}
@@ -115,13 +125,31 @@ received(#message{type = groupchat, subject = [_ | _], body = []} = Subject, Roo
                  #muc{history = History} -> History;
                  false -> undefined
              end,
-    Next = lists:foldl(fun send/2, State, understudy_room_messages:history(Room, Latest, Wanted)),
+    Earlier = understudy_room_messages:history(Room, Known#occupancy.incarnation, Latest, Wanted),
+    Next = lists:foldl(fun send/2, State, Earlier),
     {Subject, store(Room, Known#occupancy{phase = joined, cursor = Latest}, Next)};
 received(#message{type = groupchat, subject = [_ | _], body = []} = Subject, Room,
          #occupancy{phase = rejoining} = Known, State) ->
     {Subject, store(Room, Known#occupancy{phase = joined}, State)};
 received(Packet, _Room, _Occupancy, State) ->
     {Packet, State}.
+
+%% An error returns the request, to which the room has added its password.
+without_password(#presence{meta = #{understudy_rejoin := true}} = Presence) ->
+    xmpp:remove_subtag(Presence, #muc{});
+without_password(Packet) ->
+    Packet.
+
+admitted(Room, #occupancy{incarnation = <<>>} = Known) ->
+    Known#occupancy{incarnation = understudy_room_messages:incarnation(Room)};
+admitted(_Room, Known) ->
+    Known.
+
+is_destruction(Presence) ->
+    case xmpp:get_subtag(Presence, #muc_user{}) of
+        #muc_user{destroy = #muc_destroy{}} -> true;
+        _ -> false
+    end.
 
 has_code(Presence, Code) ->
     case xmpp:get_subtag(Presence, #muc_user{}) of
@@ -148,11 +176,11 @@ on_info(State, Event) when element(1, Event) == understudy_room ->
 on_info(State, _Other) ->
     State.
 
-handle({_, _, Cursor, {Id, Message}}, Room, #occupancy{cursor = Cursor} = Known, State) ->
+handle({_, _, Same, Cursor, {Id, Message}}, Room, #occupancy{incarnation = Same, cursor = Cursor} = Known, State) ->
     store(Room, Known#occupancy{cursor = Id}, send(Message, State));
-handle({_, _, _, {Id, _}}, _Room, #occupancy{cursor = Cursor}, State) when Id =< Cursor ->
+handle({_, _, Same, _, {Id, _}}, _Room, #occupancy{incarnation = Same, cursor = Cursor}, State) when Id =< Cursor ->
     State;
-handle({_, _, Id}, _Room, #occupancy{cursor = Cursor}, State) when is_integer(Id), Id =< Cursor ->
+handle({_, _, Same, Id}, _Room, #occupancy{incarnation = Same, cursor = Cursor}, State) when Id =< Cursor ->
     State;
 handle({_, _, grace_over}, Room, #occupancy{phase = joined, occupants = Occupants} = Known,
        #{jid := Jid} = State) ->
@@ -162,20 +190,37 @@ handle({_, _, grace_over}, Room, #occupancy{phase = joined, occupants = Occupant
                        end, State, Gone),
     store(Room, Known#occupancy{occupants = maps:without(Gone, Occupants)}, Next);
 handle(_Event, Room, #occupancy{cursor = Cursor} = Known, State) ->
-    {Entries, More} = understudy_room_messages:read_after(Room, Cursor),
+    {Entries, More} = understudy_room_messages:read_after(Room, Known#occupancy.incarnation, Cursor),
     More andalso (self() ! {understudy_room, Room}),
     Next = lists:foldl(fun send/2, State, [Message || {_, Message} <- Entries]),
-    store(Room, Known#occupancy{cursor = lists:max([Cursor | [Id || {Id, _} <- Entries]])}, Next).
+    case Entries == [] andalso is_destroyed(Room, Known) of
+        true -> destroyed(Room, Known, Next);
+        false -> store(Room, Known#occupancy{cursor = lists:max([Cursor | [Id || {Id, _} <- Entries]])}, Next)
+    end.
+
+is_destroyed(Room, #occupancy{incarnation = Incarnation}) ->
+    Incarnation == <<>> orelse Incarnation /= understudy_room_messages:incarnation(Room).
+
+%% Ends an occupancy whose room could not say that it was destroyed.
+destroyed(Room, #occupancy{nick = Nick}, #{jid := Jid} = State) ->
+    #presence{sub_els = [Details]} = Departure = departure(Room, Nick, Jid, [110]),
+    ejabberd_c2s:send(leave(Room, State), Departure#presence{sub_els = [Details#muc_user{destroy = #muc_destroy{}}]}).
 
 rejoin(_Room, #occupancy{phase = joining, request = Request}, State) ->
     ejabberd_router:route(Request),
     State;
-rejoin(Room, #occupancy{request = #presence{to = To} = Request, nick = Nick} = Known, State) ->
+rejoin(Room, Known, State) ->
+    case is_destroyed(Room, Known) of
+        true -> destroyed(Room, Known, State);
+        false -> join_again(Room, Known, State)
+    end.
+
+join_again(Room, #occupancy{request = #presence{to = To} = Request, nick = Nick} = Known, State) ->
     Join = case xmpp:has_subtag(Request, #muc{}) of
                true -> Request;
                false -> xmpp:set_subtag(Request, #muc{})
            end,
-    ejabberd_router:route(Join#presence{to = jid:replace_resource(To, Nick)}),
+    ejabberd_router:route(xmpp:put_meta(Join#presence{to = jid:replace_resource(To, Nick)}, understudy_rejoin, true)),
     erlang:send_after(?GRACE_MILLIS, self(), {understudy_room, Room, grace_over}),
     Unconfirmed = maps:map(fun(_, _) -> unconfirmed end, Known#occupancy.occupants),
     store(Room, Known#occupancy{phase = rejoining, occupants = Unconfirmed}, State).

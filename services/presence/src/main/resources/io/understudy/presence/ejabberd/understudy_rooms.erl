@@ -123,9 +123,16 @@ on_presence(#presence{type = available, from = From} = Presence, #state{config =
         none when Config#config.members_only ->
             deny(Presence, xmpp:err_registration_required(<<"This room is for members only">>, <<"en">>));
         _ ->
-            Presence
+            with_password(Presence, Config)
     end;
 on_presence(Presence, _Room, _Nick) ->
+    Presence.
+
+%% An occupant stays through a move, even if the password has changed since the join.
+with_password(#presence{meta = #{understudy_rejoin := true}} = Presence,
+              #config{password_protected = true, password = Password}) ->
+    xmpp:set_subtag(Presence, #muc{password = Password});
+with_password(Presence, _Config) ->
     Presence.
 
 deny(Presence, Error) ->
