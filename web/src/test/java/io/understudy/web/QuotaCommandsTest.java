@@ -218,4 +218,39 @@ class QuotaCommandsTest {
         assertContains(
                 command.run(1, "", "aaa vouchers create open --count 1"), "would not be checked");
     }
+
+    @Test
+    void aVoucherIsRejectedWhereItsPlanDoesNotApply() throws Exception {
+        command.run("aaa quotas set --group lobby --quota Max-All-Octets=1GB");
+        command.run("aaa groups set lobby --vlan 99");
+        String id = createBatch("lobby --count 1");
+        String[] card =
+                command.run("aaa vouchers export " + id)
+                        .lines()
+                        .toList()
+                        .get(1)
+                        .replace("\"", "")
+                        .split(",", -1);
+        command.awaitLogin(card[0], card[1], true, "Tunnel-Private-Group-Id = 99");
+
+        radius.query(
+                "INSERT INTO radgroupcheck (groupname, attribute, op, value) VALUES ('lobby', 'NAS-Identifier', '==', 'hotspot')");
+
+        command.awaitLogin(card[0], card[1], false, "lobby");
+        command.run("aaa vouchers remove " + id + " --yes");
+    }
+
+    @Test
+    void aGroupsFirstRuleDoesNotHideALaterGroupUnlessItWasImported() throws Exception {
+        radius.query(
+                "INSERT INTO radgroupcheck (groupname, attribute, op, value) VALUES ('suspended', 'Auth-Type', ':=', 'Reject'), ('imported', 'Simultaneous-Use', ':=', '3')");
+        command.run("aaa groups set students --vlan 5");
+        command.run("aaa groups set imported --vlan 6");
+        command.run("aaa quotas set --group capped --quota Max-All-Octets=1GB");
+        command.run(0, "secret", "aaa users add dee --groups students,capped,suspended");
+        command.run(0, "secret", "aaa users add eli --groups imported,suspended");
+
+        command.awaitLogin("dee", "secret", false, "lets nobody in");
+        command.awaitLogin("eli", "secret", true, "Tunnel-Private-Group-Id = 6");
+    }
 }

@@ -55,7 +55,7 @@ public class RadiusGroupService {
                         fields.times(request.times()),
                         request.places());
         fields.throwIfInvalid();
-        UserGroup edited = current.with(policy);
+        UserGroup edited = current.editedTo(current.with(policy));
         groups.save(edited);
         configuration.refreshDictionary();
         return new Result(new Updated<>(viewOrNull(current), viewOrNull(edited)), list());

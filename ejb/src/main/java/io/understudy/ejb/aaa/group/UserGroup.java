@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 public record UserGroup(
         String name, long members, List<AttributeRule> checks, List<AttributeRule> replies) {
 
+    private static final AttributeRule FALL_THROUGH = new AttributeRule("Fall-Through", "=", "Yes");
+
     /**
      * Returns this group with another policy, keeping the rules of other tools. The replies are
      * written as defaults, so that a user's own VLAN or filter takes precedence.
@@ -25,8 +27,28 @@ public record UserGroup(
                         .toList());
     }
 
+    /**
+     * Returns an edit of this group as it is to be stored. A group without rules lets a member's
+     * later groups apply, and its first rule must not end that.
+     */
+    public UserGroup editedTo(UserGroup edited) {
+        List<AttributeRule> stored = edited.replies;
+        if (!hasRules() && edited.hasRules()) {
+            stored = Stream.concat(stored.stream(), Stream.of(FALL_THROUGH)).toList();
+        } else if (edited.checks.isEmpty()
+                && stored.equals(List.of(FALL_THROUGH))
+                && !edited.equals(this)) {
+            stored = List.of();
+        }
+        return new UserGroup(name, members, edited.checks, stored);
+    }
+
+    private boolean hasRules() {
+        return !checks.isEmpty() || !replies.isEmpty();
+    }
+
     boolean exists() {
-        return members > 0 || !checks.isEmpty() || !replies.isEmpty();
+        return members > 0 || hasRules();
     }
 
     String version() {

@@ -55,7 +55,9 @@ public class LimitsService {
             throws ServiceException {
         UserGroup group = groups.get(RadiusFields.validName(name));
         List<AttributeRule> checks = edit(group.name(), group.checks(), request, "=");
-        groups.save(new UserGroup(group.name(), group.members(), checks, group.replies()));
+        groups.save(
+                group.editedTo(
+                        new UserGroup(group.name(), group.members(), checks, group.replies())));
         return new Updated<>(
                 Limits.of(group.name(), group.checks()),
                 Limits.of(group.name(), groups.get(group.name()).checks()));

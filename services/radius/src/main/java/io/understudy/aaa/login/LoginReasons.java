@@ -40,6 +40,7 @@ public final class LoginReasons {
                     new Sentence("NO_GROUP", 4, AccountObstacle.NO_GROUP.words()),
                     new Sentence(
                             "EMPTY_GROUP", 4, "the group (?<name>.*) has no rules in the tables"),
+                    new Sentence("GROUP_REQUIRED", 4, "the group (?<name>.*) is required, .*"),
                     new Sentence("OLD_PASSWORD", 5, AccountObstacle.OLD_PASSWORD.words()),
                     new Sentence("WRONG_PASSWORD", 5, "the password is wrong"),
                     new Sentence("CODE_MISSING", 5, TotpLogins.MISSING),

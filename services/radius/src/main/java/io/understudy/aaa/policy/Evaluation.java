@@ -26,6 +26,8 @@ final class Evaluation {
     private Optional<Check> unmet = Optional.empty();
     private Optional<SessionLimit> limit = Optional.empty();
     private Optional<SessionLimit> upperLimit = Optional.empty();
+    private final Map<String, RuleSource> requiredGroups = new LinkedHashMap<>();
+    private final List<String> appliedGroups = new ArrayList<>();
     private boolean ownLimit;
     private RuleSet current;
     private Optional<Throttle> throttle = Optional.empty();
@@ -101,6 +103,15 @@ final class Evaluation {
         }
     }
 
+    /** Rejects the login unless a group applies to it. */
+    void requireGroup(String name, RuleSource source) {
+        requiredGroups.put(name, source);
+    }
+
+    void groupApplies(String name) {
+        appliedGroups.add(name);
+    }
+
     /** Rejects the login unless a condition holds. */
     void require(Check check) {
         if (unmet.isEmpty() && !check.condition().test().test(request)) {
@@ -174,7 +185,7 @@ final class Evaluation {
 
     Ruling result() {
         authentication.rejection().ifPresent(source -> block(source, REJECTS));
-        Optional<Ruling.Refusal> refusal = blocked.or(() -> outOfTime);
+        Optional<Ruling.Refusal> refusal = blocked.or(() -> outOfTime).or(this::missingGroup);
         List<Attribute> attributes = reply.build();
         if (refusal.isPresent()) {
             return Ruling.refused(refusal.get(), messages(attributes));
@@ -197,6 +208,19 @@ final class Evaluation {
                 upperLimit.flatMap(cap -> lower(limit, cap)).or(() -> limit),
                 commands,
                 terms());
+    }
+
+    private Optional<Ruling.Refusal> missingGroup() {
+        return requiredGroups.keySet().stream()
+                .filter(name -> !appliedGroups.contains(name))
+                .findFirst()
+                .flatMap(
+                        name ->
+                                refusal(
+                                        "the group "
+                                                + name
+                                                + " is required, and does not apply to this request",
+                                        requiredGroups.get(name)));
     }
 
     /** RFC 3579 does not allow Reply-Message beside EAP-Message. */

@@ -124,7 +124,10 @@ final class GroupRules {
     boolean apply(List<String> names, Evaluation login) {
         for (String name : names) {
             RuleSet rules = groups.get(name);
-            if (rules != null && !rules.isEntry() && rules.failedCheck(login.request()).isEmpty()) {
+            if (rules == null) {
+                login.groupApplies(name);
+            } else if (!rules.isEntry() && rules.failedCheck(login.request()).isEmpty()) {
+                login.groupApplies(name);
                 login.apply(rules);
                 if (!rules.fallThrough().orElse(false)) {
                     return rules.fallThrough().isEmpty();

@@ -37,6 +37,7 @@ final class RuleCompiler {
                     "login-time",
                     "pool-name",
                     "quota-throttle",
+                    "required-group",
                     "simultaneous-use",
                     "totp-required",
                     "user-profile",
@@ -401,6 +402,7 @@ final class RuleCompiler {
                     Throttle throttle = Throttle.parse(value);
                     yield login -> login.throttle(throttle, replaces);
                 }
+                case "required-group" -> login -> login.requireGroup(value, source);
                 case "user-profile" -> {
                     profiles.add(value);
                     yield login -> login.useProfile(value, replaces);

@@ -35,7 +35,20 @@ final class UserReader {
                     attribute::text, op::text, value::text FROM radreply WHERE %1$s ORDER BY 1)
                 UNION ALL (SELECT username::text COLLATE "C", 2, priority::integer, (%2$s)::bigint,
                     groupname::text, NULL::text, NULL::text FROM radusergroup WHERE %1$s ORDER BY 1)
+                %3$s
             ) r ORDER BY 1
+            """;
+
+    /**
+     * A voucher is valid only under its plan. The row is not stored, as earlier releases would
+     * reject it.
+     */
+    private static final String VOUCHER_PLANS =
+            """
+            UNION ALL
+            (SELECT username COLLATE "C", 0, 0, code_row, 'Required-Group'::text, ':='::text, plan
+                FROM understudy_voucher v JOIN understudy_voucher_batch b ON b.id = v.batch
+                WHERE %s AND EXISTS (SELECT FROM radcheck c WHERE c.username = v.username) ORDER BY 1)
             """;
 
     private static final String HAS_MEMBERSHIP_ID =
@@ -77,7 +90,8 @@ final class UserReader {
         BoundSql.change(connection, "SET LOCAL enable_seqscan = off");
         try (PreparedStatement query = prepare("username = ANY (?)")) {
             Array array = connection.createArrayOf("text", names.toArray());
-            for (int table = 1; table <= 3; table++) {
+            int tables = query.getParameterMetaData().getParameterCount();
+            for (int table = 1; table <= tables; table++) {
                 query.setArray(table, array);
             }
             stream(
@@ -92,7 +106,11 @@ final class UserReader {
 
     private PreparedStatement prepare(String condition) throws SQLException {
         String order = BoundSql.number(connection, HAS_MEMBERSHIP_ID) > 0 ? "id" : PHYSICAL_ORDER;
-        return connection.prepareStatement(ROWS.formatted(condition, order));
+        boolean vouchers =
+                BoundSql.number(connection, "SELECT count(to_regclass('understudy_voucher'))") > 0;
+        return connection.prepareStatement(
+                ROWS.formatted(
+                        condition, order, vouchers ? VOUCHER_PLANS.formatted(condition) : ""));
     }
 
     private void stream(PreparedStatement query, BiConsumer<String, byte[]> users)
