@@ -83,7 +83,7 @@ public record PostgresBinaries(Path directory) {
             throws DatabaseException {
         try {
             Path directory = cache.resolve("postgresql-" + knownChecksum(jars).substring(0, 16));
-            if (!Files.exists(directory.resolve(COMPLETE))) {
+            if (!isComplete(directory)) {
                 unpackOnce(cache, directory, jars);
             }
             return new PostgresBinaries(directory);
@@ -142,10 +142,27 @@ public record PostgresBinaries(Path directory) {
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
                 FileLock lock = channel.lock()) {
-            if (!lock.isValid() || !Files.exists(directory.resolve(COMPLETE))) {
+            if (!lock.isValid() || !isComplete(directory)) {
+                Files.deleteIfExists(directory.resolve(COMPLETE));
+                DurableFile.removeTree(directory);
                 unpack(cache, directory, jars);
                 removeOldVersions(cache);
             }
+        }
+    }
+
+    /** Release 1.0.0 did not sync the programs, so a power loss may have emptied them. */
+    private static boolean isComplete(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve(COMPLETE))) {
+            return false;
+        }
+        try (Stream<Path> empty =
+                Files.find(
+                        directory,
+                        Integer.MAX_VALUE,
+                        (file, is) -> is.isRegularFile() && is.size() == 0)) {
+            return empty.map(directory::relativize)
+                    .noneMatch(file -> file.startsWith("bin") || file.startsWith("lib"));
         }
     }
 
@@ -180,9 +197,11 @@ public record PostgresBinaries(Path directory) {
             Files.createDirectories(fresh);
             unpackHere(fresh, jars);
         }
-        Files.createFile(fresh.resolve(COMPLETE));
         // Temporary directories are private; the databases' account must get in.
         Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwxr-xr-x"));
+        DurableFile.syncTree(fresh);
+        DurableFile.replace(fresh.resolve(COMPLETE), new byte[0], DurableFile.READABLE);
+
         try {
             DurableFile.swap(fresh, directory);
         } catch (FileAlreadyExistsException | DirectoryNotEmptyException another) {

@@ -151,6 +151,15 @@ public final class DurableFile {
         }
     }
 
+    /** Writes a small tree to disk, without waiting for the rest of its file system. */
+    public static void syncTree(Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            for (Path path : all.filter(one -> !Files.isSymbolicLink(one)).toList()) {
+                syncDirectory(path);
+            }
+        }
+    }
+
     /** Deletes a file or a whole tree; nothing there is fine. Does not follow links. */
     public static void removeTree(Path path) throws IOException {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {

@@ -219,6 +219,7 @@ public final class EjabberdFiles {
         for (String module : MODULES) {
             share(modules.resolve(module.replace(".erl", ".beam")), "rw-r-----");
         }
+        DurableFile.syncTree(modules);
         Files.writeString(stamped, stamp);
         return modules;
     }

@@ -1,11 +1,13 @@
 package io.understudy.aaa.journal;
 
+import io.understudy.os.files.DurableFile;
 import io.understudy.os.threads.Threads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -145,7 +147,8 @@ public final class Journal implements Closeable {
     private String id(boolean fresh) throws IOException {
         Path file = directory.resolve("id");
         if (fresh || !Files.exists(file)) {
-            Files.writeString(file, UUID.randomUUID().toString());
+            DurableFile.replace(
+                    file, UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
         }
         return Files.readString(file).strip();
     }

@@ -136,7 +136,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private void checkOwner(NodeName owner, Console console) throws IOException {
         Path file = path.resolve("node-name");
-        if (!Files.exists(file)) {
+        if (isMissingOrEmpty(file)) {
             createFile(file, owner.value() + "\n");
             return;
         }
@@ -146,6 +146,10 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    private static boolean isMissingOrEmpty(Path file) throws IOException {
+        return !Files.exists(file) || Files.size(file) == 0;
+    }
+
     private void prepare() throws IOException {
         for (String name : new String[] {"logs", "run"}) {
             Path directory = path.resolve(name);
@@ -153,7 +157,7 @@ public final class DataDirectory implements AutoCloseable {
             Files.setPosixFilePermissions(directory, OWN);
         }
         Path token = tokenFile();
-        if (!Files.exists(token)) {
+        if (isMissingOrEmpty(token)) {
             byte[] random = new byte[32];
             new SecureRandom().nextBytes(random);
             createFile(token, HexFormat.of().formatHex(random) + "\n");

@@ -1,6 +1,8 @@
 package io.understudy.cli.setup;
 
+import io.understudy.os.files.DurableFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +30,7 @@ record UnitFiles(Path local, Path packaged) {
                         ? Files.readAllLines(packaged.resolve(unit))
                         : List.of();
         if (!shipped.contains(HOME + installation)) {
-            Files.writeString(
+            write(
                     local.resolve(unit),
                     Files.readAllLines(template).stream()
                             .map(line -> line.startsWith(HOME) ? HOME + installation : line)
@@ -40,7 +42,12 @@ record UnitFiles(Path local, Path packaged) {
         Files.deleteIfExists(local.resolve(unit));
         if (!shipped.contains(FILE + nodeFile)) {
             Files.createDirectories(dropIn.getParent());
-            Files.writeString(dropIn, "[Service]\n" + FILE + nodeFile + "\n");
+            write(dropIn, "[Service]\n" + FILE + nodeFile + "\n");
         }
+    }
+
+    /** A unit that a power loss has emptied would keep the node from starting at boot. */
+    private static void write(Path file, String text) throws IOException {
+        DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8), DurableFile.READABLE);
     }
 }

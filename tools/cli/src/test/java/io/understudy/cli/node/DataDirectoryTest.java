@@ -46,6 +46,18 @@ class DataDirectoryTest {
     }
 
     @Test
+    void repairsAnEmptyNameAndToken() throws IOException {
+        Path path = directory.resolve("data");
+        open(path, ALPHA).close();
+        Files.writeString(path.resolve("node-name"), "");
+        Files.writeString(path.resolve("token"), "");
+        try (DataDirectory data = open(path, ALPHA)) {
+            assertEquals("alpha\n", Files.readString(path.resolve("node-name")));
+            assertTrue(Files.readString(data.tokenFile()).matches("[0-9a-f]{64}\n"));
+        }
+    }
+
+    @Test
     void keepsItsToken() throws IOException {
         Path path = directory.resolve("data");
         String first;
