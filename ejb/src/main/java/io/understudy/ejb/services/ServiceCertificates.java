@@ -1,5 +1,6 @@
 package io.understudy.ejb.services;
 
+import io.understudy.core.https.Validity;
 import io.understudy.ejb.services.StoredService.Identity;
 import io.understudy.pki.CertificateAuthority;
 import io.understudy.pki.Pem;
@@ -32,9 +33,21 @@ final class ServiceCertificates {
 
     /** Returns the service with a valid certificate for its name. An existing CA is kept. */
     static StoredService ensure(
-            ServiceType type, StoredService service, String cluster, Instant now) {
+            ServiceType type, StoredService service, String cluster, Instant clock) {
         Optional<String> name = serverName(type, service, cluster);
-        Identity identity = service.identity();
+        // Release 1.0.0 could create a CA by a clock that had lost its battery.
+        Identity identity =
+                Optional.ofNullable(service.identity())
+                        .filter(
+                                one ->
+                                        expiry(one.authority())
+                                                .filter(Validity.CLOCKS_BEGIN::isAfter)
+                                                .isEmpty())
+                        .orElse(null);
+        Instant now =
+                identity == null && clock.isBefore(Validity.CLOCKS_BEGIN)
+                        ? Validity.CLOCKS_BEGIN
+                        : clock;
         if (name.isEmpty() || (identity != null && isCurrent(identity, name.get(), now))) {
             return service;
         }
@@ -86,11 +99,20 @@ final class ServiceCertificates {
         return label.matches("[a-z0-9](.{0,48}[a-z0-9])?") ? label : "understudy";
     }
 
+    /** Outside the life of the CA the clock is wrong, or a new certificate would not help. */
     private static boolean isCurrent(Identity identity, String name, Instant now) {
         return identity.name().equals(name)
-                && expiry(identity.certificate())
-                        .filter(end -> end.isAfter(now.plus(RENEW_BEFORE)))
-                        .isPresent();
+                && (!isValid(identity.authority(), now, now)
+                        || isValid(identity.certificate(), now, now.plus(RENEW_BEFORE)));
+    }
+
+    private static boolean isValid(String pem, Instant from, Instant to) {
+        return UploadedPem.certificates(pem).stream()
+                .limit(1)
+                .anyMatch(
+                        one ->
+                                !one.getNotBefore().toInstant().isAfter(from)
+                                        && one.getNotAfter().toInstant().isAfter(to));
     }
 
     private static CertificateAuthority authority(Identity identity)

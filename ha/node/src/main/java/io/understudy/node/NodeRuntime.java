@@ -9,6 +9,7 @@ import io.understudy.host.process.StopMarker;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.alarm.CheckRunner;
 import io.understudy.node.face.Node;
+import io.understudy.node.pairing.ClockCheck;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
@@ -87,6 +88,11 @@ public final class NodeRuntime implements AutoCloseable {
             history.keepAvailability(context, access);
             history.watchCapacity(context, recoveries);
 
+            context.checks()
+                    .register(
+                            "clocks",
+                            ClockCheck.INTERVAL,
+                            () -> ClockCheck.faults(node.name().value(), face().hosts().hosts()));
             cluster.start();
             // NODE_STARTED must precede the events of the recovery loops.
             history.events().started(ProductVersion.current());
