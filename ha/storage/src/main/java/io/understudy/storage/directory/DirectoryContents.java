@@ -96,7 +96,7 @@ record DirectoryContents(ReplicatedDirectory directory, Clock wall) implements C
                                 () ->
                                         new DatabaseException(
                                                 "storage.not-primary", directory.path()));
-        long round = sender.requestRound();
+        long round = sender.requestRound(false);
         return () -> sender.status().round() >= round;
     }
 

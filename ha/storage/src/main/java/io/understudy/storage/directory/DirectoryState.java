@@ -42,6 +42,11 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
         return directory.resolve("index");
     }
 
+    /** Exists while the index is that of a standby. */
+    Path standbyMarker() {
+        return directory.resolve("standby");
+    }
+
     Path nextIndex() {
         return directory.resolve("index.new");
     }
@@ -89,10 +94,24 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
         Files.setAttribute(marker(), "posix:permissions", PRIVATE, NOFOLLOW_LINKS);
         boolean markedByHand = !Files.isDirectory(root.resolve(STAGING), NOFOLLOW_LINKS);
         if (markedByHand || !Files.exists(originFile())) {
-            setOrigin(UUID.randomUUID().toString());
+            renewOrigin();
             DurableFile.makeDirectories(root.resolve(STAGING));
         }
         return Files.readString(originFile(), US_ASCII);
+    }
+
+    /** Makes the standby set aside whatever differs at the next connection. */
+    String renewOrigin() throws IOException {
+        String origin = UUID.randomUUID().toString();
+        setOrigin(origin);
+        return origin;
+    }
+
+    /** As {@link #renewOrigin}, unless the directory was never used. */
+    synchronized void forgetOrigin() throws IOException {
+        if (Files.exists(originFile())) {
+            renewOrigin();
+        }
     }
 
     void setOrigin(String origin) throws IOException {

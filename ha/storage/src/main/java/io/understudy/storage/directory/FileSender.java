@@ -5,6 +5,7 @@ import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -44,7 +45,9 @@ final class FileSender implements Runnable {
             new Status(false, 0, OptionalLong.empty(), 0, Optional.empty());
     private volatile FileConnection connection;
     private volatile boolean stopped;
+    private final long takeoverMillis;
     private long wantedRound;
+    private long wantedFullRound;
     private long endedRound;
     private Duration retry = FIRST_RETRY;
 
@@ -52,6 +55,7 @@ final class FileSender implements Runnable {
         this.directory = directory;
         this.context = context;
         this.epoch = epoch;
+        this.takeoverMillis = context.wall().millis();
     }
 
     long epoch() {
@@ -66,11 +70,20 @@ final class FileSender implements Runnable {
         return status;
     }
 
-    /** Asks for a round that begins after now, and returns its number. */
-    synchronized long requestRound() {
+    /**
+     * Asks for a round that begins after now, and returns its number.
+     *
+     * @param full whether it compares with the standby's disk instead of the index
+     */
+    synchronized long requestRound(boolean full) {
         wantedRound = directory.rounds().get() + 1;
+        wantedFullRound = full ? wantedRound : wantedFullRound;
         notifyAll();
         return wantedRound;
+    }
+
+    private synchronized boolean isFullRequested(long round) {
+        return wantedFullRound >= round;
     }
 
     private synchronized boolean isRequested() {
@@ -126,6 +139,13 @@ final class FileSender implements Runnable {
 
     private void connect() throws IOException, InterruptedException {
         String origin = directory.state().open();
+        if (Files.exists(directory.state().standbyMarker())) {
+            FileTree tree = new FileTree(directory.state().root(), context.wall());
+            if (new StandbyChanges(directory.state(), tree, takeoverMillis).exist()) {
+                origin = directory.state().renewOrigin();
+            }
+            Files.delete(directory.state().standbyMarker());
+        }
         Optional<FileConnection> opened = context.connector().connect();
         if (opened.isEmpty()) {
             return;
@@ -154,7 +174,8 @@ final class FileSender implements Runnable {
             long began = context.nanos().getAsLong();
             Exclusions before = exclusions;
             exclusions = directory.exclusions();
-            boolean full = began - fullDue >= 0 || !exclusions.equals(before);
+            boolean full =
+                    began - fullDue >= 0 || !exclusions.equals(before) || isFullRequested(round);
             SendRound.Result result =
                     new SendRound(
                                     directory.state(),

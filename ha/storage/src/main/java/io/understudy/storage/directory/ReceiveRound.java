@@ -1,5 +1,6 @@
 package io.understudy.storage.directory;
 
+import io.understudy.os.files.DurableFile;
 import io.understudy.storage.directory.FileConnection.Message;
 import io.understudy.storage.directory.StagingArea.Staged;
 import java.io.IOException;
@@ -51,6 +52,9 @@ final class ReceiveRound {
         new StandbyListing(state, tree, connection, wall).send(sameOrigin, exclusions);
         if (!sameOrigin) {
             state.setOrigin(senderOrigin);
+        }
+        if (!Files.exists(state.standbyMarker())) {
+            DurableFile.replace(state.standbyMarker(), new byte[0]);
         }
         connection.send(Message.END);
     }

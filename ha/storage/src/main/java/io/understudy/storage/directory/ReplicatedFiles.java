@@ -107,11 +107,30 @@ public final class ReplicatedFiles {
         directories.forEach(ReplicatedDirectory::restartSender);
     }
 
-    /** Begins a round in each directory that this node sends; returns their numbers by path. */
+    /**
+     * Has this standby set aside the files that differ when it next follows, instead of replacing
+     * them.
+     */
+    public void keepDifferences() throws IOException {
+        for (ReplicatedDirectory directory : directories) {
+            directory.state().forgetOrigin();
+        }
+    }
+
+    /**
+     * Begins a round that compares with the standby's disk in each directory that this node sends;
+     * returns their numbers by path.
+     */
     public Map<String, Long> requestRounds() {
+        return requestRounds(true);
+    }
+
+    private Map<String, Long> requestRounds(boolean full) {
         Map<String, Long> rounds = new LinkedHashMap<>();
         for (ReplicatedDirectory directory : directories) {
-            directory.sender().ifPresent(one -> rounds.put(directory.path(), one.requestRound()));
+            directory
+                    .sender()
+                    .ifPresent(one -> rounds.put(directory.path(), one.requestRound(full)));
         }
         return rounds;
     }
@@ -124,7 +143,7 @@ public final class ReplicatedFiles {
     public boolean flush(Duration limit) throws InterruptedException {
         long deadline = context.nanos().getAsLong() + limit.toNanos();
         boolean complete = true;
-        for (Map.Entry<String, Long> round : requestRounds().entrySet()) {
+        for (Map.Entry<String, Long> round : requestRounds(false).entrySet()) {
             Optional<FileSender> sender = find(round.getKey()).flatMap(ReplicatedDirectory::sender);
             complete &= sender.isPresent() && sender.get().awaitRound(round.getValue(), deadline);
         }

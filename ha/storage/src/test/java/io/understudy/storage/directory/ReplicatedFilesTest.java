@@ -144,6 +144,7 @@ class ReplicatedFilesTest extends FilePair {
         change("echo 1 > edited; echo 1 > later; echo 1 > removed");
         alpha.files.stop();
         sh(alpha.root, "echo unsent > edited; echo unsent > new");
+        beta.files.serve(new Epoch(2));
         sh(beta.root, "echo 2 > later; rm removed");
 
         start(beta, alpha, 2);
