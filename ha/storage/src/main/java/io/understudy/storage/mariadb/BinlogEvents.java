@@ -105,6 +105,12 @@ public final class BinlogEvents {
         return Instant.ofEpochSecond(Integer.toUnsignedLong(head.getInt(0)));
     }
 
+    /** Returns whether the transaction is certainly from before a time. */
+    boolean isBefore(Instant target) {
+        return time().isBefore(
+                        type() == MYSQL_GTID ? target : target.truncatedTo(ChronoUnit.SECONDS));
+    }
+
     /** Returns the GTID of a transaction, or those with which a file begins. */
     public List<String> gtids() throws IOException {
         if (type() == MYSQL_GTID) {

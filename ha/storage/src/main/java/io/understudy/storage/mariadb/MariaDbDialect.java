@@ -82,6 +82,8 @@ final class MariaDbDialect implements Dialect {
                 "sync_relay_log = 1",
                 "relay_log_recovery = OFF",
                 "relay_log_purge = ON",
+                // From 11.4 on, a server without a replica would never expire its binary logs.
+                "loose_slave_connections_needed_for_purge = 0",
                 "max_relay_log_size = 16M",
                 "slave_net_timeout = 3",
                 // A full dump drops this table, in which the applier records every transaction.
@@ -99,7 +101,11 @@ final class MariaDbDialect implements Dialect {
     @Override
     public List<String> restoreOptions(Path data) {
         return List.of(
-                "!include " + data.resolve("backup-my.cnf"), "[mariadbd]", "skip_slave_start");
+                "!include " + data.resolve("backup-my.cnf"),
+                "[mariadbd]",
+                "skip_slave_start",
+                // Ignores DATA DIRECTORY, which names a directory of the live server.
+                "skip_symbolic_links");
     }
 
     @Override

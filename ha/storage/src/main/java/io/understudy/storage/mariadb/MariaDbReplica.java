@@ -16,7 +16,9 @@ import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.SplitCopies;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.CommandGate;
+import io.understudy.storage.replica.ConfirmedPosition;
 import io.understudy.storage.replica.Contents;
+import io.understudy.storage.replica.CopyHistory;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseEvents;
@@ -78,6 +80,8 @@ public final class MariaDbReplica implements Replica {
     private final Housekeeping housekeeping;
     private final DatabaseEvents events = new DatabaseEvents();
     private final OwnSchema schema;
+    private final StandbyMonitor standby;
+    private final MariaDbHistory history;
     private final RepairTask accountRepair;
     private final RepairTask schemaRepair;
     private volatile DatabaseRole role = DatabaseRole.STOPPED;
@@ -117,7 +121,8 @@ public final class MariaDbReplica implements Replica {
                         new EpochRecord(place.name(), place.root().resolve("epoch")),
                         seeds::cancel);
         following = new FollowCommand(replica, seeds, gate);
-        StandbyMonitor standby = new StandbyMonitor(place, other, workers, nanos);
+        history = new MariaDbHistory(host, new ConfirmedPosition(place, workers, nanos));
+        standby = new StandbyMonitor(place, other, workers, nanos);
         observation = new MariaDbObservation(replica, standby, events, nanos);
         housekeeping = new Housekeeping(replica, other, standby, events, workers, nanos);
         schema = new OwnSchema(place, host, own);
@@ -154,6 +159,9 @@ public final class MariaDbReplica implements Replica {
         accountRepair.startIfDue();
         if (meant == DatabaseRole.PRIMARY) {
             schemaRepair.startIfDue();
+        }
+        if (facts.standbyAttached()) {
+            standby.status().ifPresent(history::trackStandby);
         }
         Optional<Phrase> notice = housekeeping.check(meant);
         return facts.noting(facts.notice().or(() -> notice));
@@ -276,6 +284,11 @@ public final class MariaDbReplica implements Replica {
     }
 
     @Override
+    public CopyHistory history() {
+        return history;
+    }
+
+    @Override
     public StandbyProgress standbyProgress() {
         return new MariaDbStandbyProgress(own, other);
     }
@@ -341,6 +354,7 @@ public final class MariaDbReplica implements Replica {
                                                 following.follow(epoch, upstream, limit, seeding));
                         observation.renewed(ReplicationMode.ASYNCHRONOUS);
                         role = DatabaseRole.STANDBY;
+                        history.confirmed().delete();
                         return result;
                     } finally {
                         seedPercent = OptionalInt.empty();

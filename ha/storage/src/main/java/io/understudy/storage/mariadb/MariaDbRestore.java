@@ -25,16 +25,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Unpacks a backup of MariaDB or MySQL, and replays the log with the engine's own programs. */
 public final class MariaDbRestore extends RestoredCopy {
-    /** The site's options without which its tables cannot be opened or found. */
-    private static final Pattern NEEDED =
-            Pattern.compile(
-                    "(?m)^\\s*(loose[-_])?(lower[-_]case[-_]table[-_]names|plugin[-_]load|innodb[-_]page[-_]size|innodb[-_]data[-_]file[-_]path|file[-_]key[-_]management).*$");
 
     private static final Duration START_LIMIT = Duration.ofMinutes(10);
 
@@ -99,7 +93,7 @@ public final class MariaDbRestore extends RestoredCopy {
                     reached =
                             wanted
                                     && options.until()
-                                            .filter(time -> !read.time().isBefore(time))
+                                            .filter(time -> !read.isBefore(time))
                                             .isPresent();
                 }
                 if (!reached && (wanted || read.type() == BinlogEvents.FORMAT)) {
@@ -192,16 +186,12 @@ public final class MariaDbRestore extends RestoredCopy {
                 "user = " + place.superuser(),
                 "password = " + password,
                 "loose-skip-ssl");
-        String needed =
-                seed.configuration().stream()
-                        .flatMap(file -> NEEDED.matcher(file.text()).results())
-                        .map(MatchResult::group)
-                        .collect(Collectors.joining("\n"));
+
         Path settings =
                 write(
                         "my.cnf",
+                        RestoreSettings.of(seed.configuration()),
                         String.join("\n", dialect.restoreOptions(data)),
-                        needed,
                         "datadir = \"" + data + '"',
                         "init_file = \"" + init + '"',
                         "bind_address = " + HOST,
@@ -210,7 +200,10 @@ public final class MariaDbRestore extends RestoredCopy {
                         "pid_file = restored.pid",
                         "tmpdir = .",
                         "skip_name_resolve",
-                        "event_scheduler = DISABLED",
+                        // With DISABLED, CREATE EVENT fails.
+                        "event_scheduler = OFF",
+                        // The log does not record that a session turned it off.
+                        "innodb_strict_mode = OFF",
                         "max_allowed_packet = 1G",
                         "innodb_flush_log_at_trx_commit = 0");
         awaitReady(start(List.of(program(programs.server()), "--defaults-file=" + settings)));

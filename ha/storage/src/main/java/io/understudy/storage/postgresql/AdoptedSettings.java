@@ -52,7 +52,7 @@ record AdoptedSettings(DatabasePlace place, OperatorSettings operators, int majo
             // On a primary these would affect the site's own subscriptions.
             lines.addAll(PostgresSettings.receiver(place));
         }
-        lines.add("recovery_min_apply_delay = 0");
+
         // For pg_rewind.
         lines.add("wal_log_hints = on");
         if (major < 15) {

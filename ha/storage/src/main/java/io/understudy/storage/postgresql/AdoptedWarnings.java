@@ -42,6 +42,9 @@ final class AdoptedWarnings {
         List<Map.Entry<String, String>> checks =
                 List.of(
                         Map.entry("heard.adopt-overridden", OVERRIDDEN),
+                        Map.entry(
+                                "heard.adopt-tablespaces",
+                                "SELECT string_agg(spcname, ', ') FROM pg_tablespace WHERE spcname !~ '^pg_'"),
                         Map.entry("heard.adopt-slot", SLOT_NEARLY_LOST),
                         Map.entry(
                                 "heard.adopt-not-waiting",

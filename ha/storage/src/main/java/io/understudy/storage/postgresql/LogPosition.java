@@ -10,9 +10,9 @@ record LogPosition(long value) implements Comparable<LogPosition> {
     static final long PAGE = 8192;
 
     /** Header of a page, and of the first page of a segment (xlog_internal.h). */
-    private static final long PAGE_HEADER = 24;
+    static final long PAGE_HEADER = 24;
 
-    private static final long SEGMENT_HEADER = 40;
+    static final long SEGMENT_HEADER = 40;
 
     /** Record header 24, data header 2, checkpoint 88 (xlogrecord.h, pg_control.h). */
     private static final long CHECKPOINT_RECORD = 24 + 2 + 88;

@@ -16,7 +16,9 @@ import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.postgresql.compare.DatabaseComparer;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.CommandGate;
+import io.understudy.storage.replica.ConfirmedPosition;
 import io.understudy.storage.replica.Contents;
+import io.understudy.storage.replica.CopyHistory;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseEvents;
@@ -64,6 +66,8 @@ public final class PostgresReplica implements Replica {
     private final Seeding seeding;
     private final BaseBackups backups;
     private final Upkeep upkeep;
+    private final StandbyCheck standbyCheck;
+    private final PostgresHistory history;
     private final Children children;
     private final Optional<PostgresAdoption> adoption;
     private final Executor workers;
@@ -174,6 +178,8 @@ public final class PostgresReplica implements Replica {
         this.backups =
                 new PostgresBaseBackups(
                         place, directory, binaries, server, own, adoption, this::isRunningPrimary);
+        this.standbyCheck = new StandbyCheck(place, own, workers, nanos);
+        this.history = new PostgresHistory(directory, new ConfirmedPosition(place, workers, nanos));
         this.upkeep = new Upkeep(place, settings, server, own, gate, workers, nanos);
     }
 
@@ -215,9 +221,23 @@ public final class PostgresReplica implements Replica {
         upkeep.look(meant);
         if (meant == DatabaseRole.PRIMARY) {
             roleRepair.ifPresent(RepairTask::startIfDue);
+            place.peer()
+                    .ifPresent(peer -> history.trackStandby(own, DatabasePlace.standbyName(peer)));
+        } else {
+            standbyCheck.startIfDue();
         }
         DatabaseFacts facts = observation.ask(meant);
-        return facts.noting(facts.notice().or(upkeep::notice));
+        return facts.noting(standbyFault().or(facts::notice).or(upkeep::notice));
+    }
+
+    @Override
+    public Optional<Phrase> standbyFault() {
+        return role == DatabaseRole.STANDBY ? standbyCheck.problem() : Optional.empty();
+    }
+
+    @Override
+    public CopyHistory history() {
+        return history;
     }
 
     @Override
@@ -302,14 +322,17 @@ public final class PostgresReplica implements Replica {
                     try {
                         killHungStandby();
                         server.requireNoneDoomed();
-                        return standbyCommand.follow(
-                                epoch,
-                                upstream,
-                                limit,
-                                (percent, left) -> {
-                                    copying(percent, left);
-                                    progress.at(percent, left);
-                                });
+                        StandbyResult result =
+                                standbyCommand.follow(
+                                        epoch,
+                                        upstream,
+                                        limit,
+                                        (percent, left) -> {
+                                            copying(percent, left);
+                                            progress.at(percent, left);
+                                        });
+                        history.confirmed().delete();
+                        return result;
                     } finally {
                         resync = Optional.empty();
                     }

@@ -18,12 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -34,7 +31,7 @@ import org.postgresql.util.PasswordUtil;
 /** Restores PostgreSQL by its own archive recovery, in single-user mode. */
 final class PostgresRestore extends RestoredCopy {
     /** The copy's timeline is this far beyond the live one, so that no standby can confuse them. */
-    private static final int TIMELINE_GAP = 10;
+    static final int TIMELINE_GAP = 10;
 
     private static final String PRELOADED = "shared_preload_libraries";
 
@@ -43,13 +40,11 @@ final class PostgresRestore extends RestoredCopy {
             "SELECT encode(convert_to(oid::regclass::text, 'UTF8'), 'hex') AS unlogged FROM pg_class WHERE relkind = 'r' AND relpersistence = 'u' ORDER BY relname";
 
     private static final Pattern UNLOGGED = Pattern.compile("unlogged = \"(\\p{XDigit}+)\"");
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'+00'", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
 
     private List<ConfigurationFiles.Sent> configuration = List.of();
     private PostgresBinaries binaries;
     private int timeline;
+    private LogPosition lastPiece = new LogPosition(0);
 
     PostgresRestore(DatabasePlace place, RestoreOptions options)
             throws DatabaseException, IOException {
@@ -99,7 +94,9 @@ final class PostgresRestore extends RestoredCopy {
 
     @Override
     protected void stage(InputStream piece) throws IOException {
-        timeline = WriteAheadLog.stage(piece, data.resolve("pg_wal"), live);
+        WriteAheadLog.Staged staged = WriteAheadLog.stage(piece, data.resolve("pg_wal"), live);
+        timeline = staged.timeline();
+        lastPiece = staged.begin();
     }
 
     @Override
@@ -118,14 +115,9 @@ final class PostgresRestore extends RestoredCopy {
                 new ArrayList<>(
                         List.of(
                                 "restore_command=false",
-                                "recovery_end_command=",
-                                "archive_cleanup_command=",
                                 "hot_standby=off",
-                                "recovery_target_timeline=" + timeline,
-                                "recovery_target_action=promote",
-                                "recovery_target_inclusive=off"));
-        options.until()
-                .ifPresent(time -> recovery.add("recovery_target_time=" + TIME.format(time)));
+                                "recovery_target_timeline=" + timeline));
+        recovery.addAll(RecoveryTarget.prepare(data, options.until(), lastPiece).settings());
         String output = execute(List.of("SET search_path = pg_catalog", LIST_UNLOGGED), recovery);
         return UNLOGGED.matcher(output)
                 .results()
@@ -159,7 +151,8 @@ final class PostgresRestore extends RestoredCopy {
 
     /** They outrank what ALTER SYSTEM has left in the copy. */
     private List<String> settings() {
-        return new ArrayList<>(
+        List<String> settings = new ArrayList<>(RecoveryTarget.NONE);
+        settings.addAll(
                 List.of(
                         "config_file=" + work.resolve("postgresql.conf"),
                         "hba_file=" + work.resolve("pg_hba.conf"),
@@ -171,6 +164,7 @@ final class PostgresRestore extends RestoredCopy {
                         "lc_messages=C",
                         "synchronous_standby_names=",
                         "default_transaction_read_only=off"));
+        return settings;
     }
 
     @Override

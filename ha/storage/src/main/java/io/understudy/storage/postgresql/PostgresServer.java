@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,20 +181,9 @@ final class PostgresServer {
         LogFile.rotate(place.log());
         logged = Files.exists(place.log()) ? Files.size(place.log()) : 0;
         List<String> command =
-                List.of(
-                        binaries.postgres().toString(),
-                        "-D",
-                        directory.data().toString(),
-                        "-c",
-                        "config_file=" + settings.file(),
-                        // Would count more than -D if it were set in a file.
-                        "-c",
-                        "data_directory=" + directory.data(),
-                        // Only the command line outranks postgresql.auto.conf.
-                        "-c",
-                        "fsync=on",
-                        "-c",
-                        "synchronous_commit=on");
+                new ArrayList<>(
+                        List.of(binaries.postgres().toString(), "-D", directory.data().toString()));
+        settings.commandLine().forEach(setting -> command.addAll(List.of("-c", setting)));
         Child started =
                 children.start(place.instance(), "database." + place.name(), launch(command), kind);
         child = Optional.of(started);

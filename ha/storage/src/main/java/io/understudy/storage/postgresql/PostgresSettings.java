@@ -346,11 +346,7 @@ final class PostgresSettings {
         }
         // A reader on the standby must not hold up a promotion.
         lines.add("max_standby_streaming_delay = 1s");
-        lines.add("recovery_target_timeline = " + (ownTimeline ? "'current'" : "'latest'"));
-        // A target left from a restore by hand would end or pause the following.
-        for (String target : List.of("", "_name", "_time", "_xid", "_lsn")) {
-            lines.add("recovery_target" + target + " = ''");
-        }
+
         lines.add("restart_after_crash = on");
         if (major() >= 14) {
             // After a crash: one call for the whole file system instead of one for each file.
@@ -361,6 +357,22 @@ final class PostgresSettings {
             lines.add("allow_alter_system = off");
         }
         return lines;
+    }
+
+    /** Returns the settings that not even postgresql.auto.conf may override. */
+    List<String> commandLine() throws IOException {
+        List<String> forced = new ArrayList<>(RecoveryTarget.NONE);
+        forced.add("recovery_target_timeline=" + (ownTimeline ? "current" : "latest"));
+        if (major() < 16) {
+            forced.add("promote_trigger_file=");
+        }
+        forced.addAll(
+                List.of(
+                        "config_file=" + file(),
+                        "data_directory=" + directory.data(),
+                        "fsync=on",
+                        "synchronous_commit=on"));
+        return forced;
     }
 
     /** Writes who may connect, and nothing else. */

@@ -20,13 +20,14 @@ public record SingleUser(PostgresBinaries binaries, Runner runner, boolean fresh
 
     /**
      * Each page that is read is compared with its checksum; long values lie in tables of kind t.
+     * Each table has its own transaction, as the locks of thousands do not fit into one.
      */
     public static final String READ_ALL =
             "DO $$ DECLARE t regclass; n bigint; BEGIN"
                     + " FOR t IN SELECT oid FROM pg_class WHERE relkind IN ('r', 'm', 't')"
-                    + " AND relpersistence = 'p' LOOP"
+                    + " AND relpersistence = 'p' AND relispopulated LOOP"
                     + " EXECUTE format('SELECT count(*) FROM ONLY %s', t) INTO n;"
-                    + " END LOOP; END $$";
+                    + " COMMIT; END LOOP; END $$";
 
     /** Runs a program to its end. */
     public interface Runner {

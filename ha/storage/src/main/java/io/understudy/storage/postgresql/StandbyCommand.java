@@ -268,7 +268,11 @@ final class StandbyCommand {
         try {
             ControlFile control = ControlFile.read(directory.data());
             if (!server.running()) {
-                Verdict verdict = Verdict.of(control, ownHistory(control.timeline()), state);
+                Verdict verdict =
+                        Verdict.of(
+                                control,
+                                TimelineHistory.read(directory.data(), control.timeline()),
+                                state);
                 if (verdict.kind() != Verdict.Kind.FOLLOWS) {
                     return verdict;
                 }
@@ -291,13 +295,6 @@ final class StandbyCommand {
             }
         }
         return new Following(place, server, own, primary, gate).watch(limit);
-    }
-
-    private TimelineHistory ownHistory(int timeline) throws IOException {
-        Path file = directory.data().resolve("pg_wal").resolve(TimelineHistory.fileName(timeline));
-        return Files.exists(file)
-                ? TimelineHistory.parse(Files.readString(file))
-                : TimelineHistory.NONE;
     }
 
     private void start(Upstream upstream, Duration limit)

@@ -1,5 +1,8 @@
 package io.understudy.storage.postgresql;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,5 +46,11 @@ record TimelineHistory(Map<Integer, LogPosition> ends) {
 
     static String fileName(int timeline) {
         return String.format("%08X.history", timeline);
+    }
+
+    /** Reads the history of a timeline from a data directory. */
+    static TimelineHistory read(Path data, int timeline) throws IOException {
+        Path file = data.resolve("pg_wal").resolve(fileName(timeline));
+        return Files.exists(file) ? parse(Files.readString(file)) : NONE;
     }
 }

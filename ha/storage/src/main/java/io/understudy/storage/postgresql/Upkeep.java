@@ -41,7 +41,8 @@ final class Upkeep {
      */
     private static final String WAITING =
             "SELECT string_agg(DISTINCT name, ', ') FROM pg_file_settings"
-                    + " WHERE NOT applied AND error = 'setting could not be applied'";
+                    + " WHERE NOT applied AND error = 'setting could not be applied'"
+                    + " AND name NOT IN (SELECT name FROM pg_settings WHERE source = 'command line')";
 
     private final DatabasePlace place;
     private final PostgresSettings settings;

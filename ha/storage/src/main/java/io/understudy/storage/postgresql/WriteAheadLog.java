@@ -214,8 +214,15 @@ record WriteAheadLog(DatabasePlace place, Path data, Sessions own) implements Ch
         out.flush();
     }
 
-    /** Adds a piece to the pg_wal of a restored copy, and returns its timeline. */
-    static int stage(InputStream piece, Path directory, CopyDirectory owner) throws IOException {
+    /**
+     * What a piece has added.
+     *
+     * @param begin where its first range begins
+     */
+    record Staged(int timeline, LogPosition begin) {}
+
+    /** Adds a piece to the pg_wal of a restored copy. */
+    static Staged stage(InputStream piece, Path directory, CopyDirectory owner) throws IOException {
         DataInputStream in = new DataInputStream(piece);
         int timeline = in.readInt();
         byte[] history = in.readNBytes(in.readInt());
@@ -224,6 +231,7 @@ record WriteAheadLog(DatabasePlace place, Path data, Sessions own) implements Ch
                     directory.resolve(TimelineHistory.fileName(timeline)), history, "rw-------");
         }
         long size = in.readLong();
+        long begin = 0;
         for (String name = in.readUTF(); !name.isEmpty(); name = in.readUTF()) {
             if (!name.matches("[0-9A-F]{24}")) {
                 throw new PhrasedIOException("storage.stream-damaged");
@@ -241,10 +249,15 @@ record WriteAheadLog(DatabasePlace place, Path data, Sessions own) implements Ch
                     owner.own(directory.resolve(name));
                 }
                 segment.position(in.readLong());
+                if (begin == 0) {
+                    begin =
+                            LogPosition.beginOf(name.substring(8), size).value()
+                                    + segment.position();
+                }
                 Streams.copy(in, in.readLong(), Channels.newOutputStream(segment));
             }
         }
-        return timeline;
+        return new Staged(timeline, new LogPosition(begin));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.host.process.StopMode;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.sql.SQLException;
@@ -66,6 +67,17 @@ public interface Replica extends AutoCloseable {
      * that epoch, and makes sure that it will not.
      */
     boolean abortPromotion(Epoch epoch) throws DatabaseException, IOException, InterruptedException;
+
+    /** Returns what compares this copy's log with the other's. */
+    CopyHistory history();
+
+    /**
+     * Returns why this standby could not serve, if the primary cannot see that by itself. As of the
+     * last {@link #observe}; does not block.
+     */
+    default Optional<Phrase> standbyFault() {
+        return Optional.empty();
+    }
 
     /** Returns a new view of the other node's standby; the caller closes it. */
     StandbyProgress standbyProgress();

@@ -8,7 +8,7 @@ import java.util.Optional;
  * How a database is restored.
  *
  * @param suffix follows the name of the data directory in that of the restore's directory
- * @param until only what was committed before this second; empty for all log that is added
+ * @param until only what was committed before this time; empty for all log that is added
  * @param postgresql the host's own programs in place of the bundled ones
  * @param cache where the bundled programs are unpacked
  * @param jars the directory whose jars hold them, if the class path does not

@@ -35,6 +35,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -94,10 +96,12 @@ abstract class EngineContract {
         writers.awaitProgress();
         from.kill();
         Wait.until("the failure", LIMIT, () -> from.engine.observe().role() == DatabaseRole.FAILED);
+        assertFalse(to.isBehind(from) || from.isBehind(to));
         to.promote(epoch);
         assertEquals(Set.of(), writers.missingOn(to));
         writers.awaitProgress();
         from.restartNode();
+        assertFalse(to.isBehind(from));
         returned(from.follow(epoch, 0));
         to.makeSynchronous(epoch);
     }
@@ -115,7 +119,9 @@ abstract class EngineContract {
         assertTrue(stopped.orderly() && stopped.standbyHasAll(), stopped::toString);
         to.promote(epoch);
         assertEquals(Set.of(), writers.missingOn(to));
+        assertFalse(to.isBehind(from));
         StandbyResult back = from.follow(epoch, 0);
+        assertFalse(to.isBehind(from));
         assertFalse(back.seeded(), back::toString);
         to.makeSynchronous(epoch);
     }
@@ -232,6 +238,61 @@ abstract class EngineContract {
     }
 
     @Test
+    void aPrimaryThatWasSetBackIsFoundEvenAfterItsLogHasPassedTheStandby() throws Exception {
+        pair.pair();
+        alpha.snapshot();
+        alpha.promote(2);
+        beta.follow(2, 0);
+        alpha.makeSynchronous(2);
+        alpha.sql("INSERT INTO items VALUES (1)");
+        beta.kill();
+        alpha.kill();
+        assertFalse(alpha.isBehind(beta));
+
+        alpha.revert();
+        assertTrue(alpha.isBehind(beta));
+        assertFalse(beta.isBehind(alpha));
+
+        SavedLog.nextSecond();
+        alpha.promote(3);
+        alpha.sql("CREATE TABLE wide (id int PRIMARY KEY, value text)");
+        for (int batch = 0; batch < 30; batch++) {
+            alpha.sql(fillWide(batch * 50, 50));
+        }
+        assertTrue(alpha.isBehind(beta));
+    }
+
+    @Test
+    void aStandbyThatWasSetBackIsFoundBeforeAndAfterItsPromotion() throws Exception {
+        pair.pair();
+        alpha.sql("INSERT INTO items VALUES (1)");
+        beta.snapshot();
+        beta.follow(1, 0);
+        alpha.sql("INSERT INTO items VALUES (2)");
+        Set<Optional<String>> recorded = new HashSet<>();
+        AtomicInteger row = new AtomicInteger(2);
+        Wait.until(
+                "newer confirmed positions",
+                LIMIT,
+                () -> {
+                    alpha.sql("INSERT INTO items VALUES (" + row.incrementAndGet() + ")");
+                    pair.skip(Duration.ofSeconds(1));
+                    alpha.engine.observe();
+                    recorded.add(alpha.engine.history().sharedPosition());
+                    return recorded.size() > 3;
+                });
+        alpha.kill();
+        assertFalse(beta.isBehind(alpha));
+
+        beta.revert();
+        assertTrue(beta.isBehind(alpha));
+
+        beta.promote(2);
+        beta.sql("INSERT INTO items VALUES (0)");
+        assertTrue(beta.isBehind(alpha));
+    }
+
+    @Test
     void aRequestedRebuildReplacesAReplicaThatFollowsAndKeepsOnlyTheLastOne() throws Exception {
         List<Path> permanent = pair.pair().aside().map(Path::of).stream().toList();
         alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
@@ -279,7 +340,9 @@ abstract class EngineContract {
             copy.install();
         }
         beta.restartNode();
+        assertFalse(beta.isBehind(alpha));
         beta.promote(3);
+        assertFalse(beta.isBehind(alpha));
         String all = "SELECT id FROM items ORDER BY id";
         assertEquals(List.of("1", "2", "3", "4", "5"), beta.sql(all));
         assertThrows(ChangeLog.GapException.class, () -> log.save(beta));

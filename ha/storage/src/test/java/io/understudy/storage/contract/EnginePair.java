@@ -17,6 +17,7 @@ import io.understudy.host.child.Children;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.Spawner;
+import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.ProcessId;
 import io.understudy.storage.ReplicatingEngine;
 import io.understudy.storage.data.CopyProcesses;
@@ -224,6 +225,28 @@ final class EnginePair implements AutoCloseable {
                         left.forEach(ProcessId::kill);
                         return left.isEmpty();
                     });
+        }
+
+        /** Cuts the power, and saves the data as a snapshot of the host does. */
+        void snapshot() throws Exception {
+            kill();
+            restartNode();
+            Installation.run(
+                    new ProcessBuilder("cp", "-a", data().toString(), data() + "-snapshot"));
+        }
+
+        void revert() throws Exception {
+            kill();
+            restartNode();
+            DurableFile.removeTree(data());
+            Files.move(Path.of(data() + "-snapshot"), data());
+            Files.deleteIfExists(place.root().resolve("confirmed"));
+        }
+
+        /** Returns whether this node's history shows that it was set back. */
+        boolean isBehind(Node other) throws IOException {
+            Optional<String> position = other.engine.history().sharedPosition();
+            return position.isPresent() && engine.history().lacks(position.get());
         }
 
         void signal(String signal) throws Exception {

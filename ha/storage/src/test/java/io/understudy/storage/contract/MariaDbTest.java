@@ -13,6 +13,7 @@ import io.understudy.host.process.StopMode;
 import io.understudy.storage.adoption.ServerSurvey;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.StandbyResult;
+import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.text.Phrase;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,6 +28,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -449,5 +452,43 @@ class MariaDbTest extends AdoptionContract {
 
         Wait.until("both rows", LIMIT, () -> alpha.sql("SELECT id FROM items").size() == 2);
         assertEquals(List.of("1", "2"), beta.sql("SELECT id FROM items ORDER BY id"));
+    }
+
+    @Test
+    void aRestoreReplaysWithTheSitesSettingsAndStaysInItsDirectory() throws Exception {
+        alpha.site()
+                .configure(
+                        "innodb_strict_mode = 0\ngroup_concat_max_len = 4096\nmax_statement_time = 600\n");
+        alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
+        beta.site().stop();
+        SavedLog log = new SavedLog(pair);
+        byte[] backup = log.backUp(alpha);
+        alpha.sql(
+                IntStream.range(0, 40)
+                        .mapToObj(n -> "c" + n + " varchar(60)")
+                        .collect(
+                                Collectors.joining(
+                                        ", ", "CREATE TABLE wide (", ") CHARSET utf8mb4")));
+        alpha.sql("CREATE EVENT nightly ON SCHEDULE EVERY 1 DAY DO SELECT 1");
+        Path fast = alpha.site().home.resolve("fast");
+        alpha.site()
+                .admin(
+                        "CREATE TABLE items (id int) DATA DIRECTORY = '"
+                                + fast
+                                + "'; INSERT INTO items VALUES (1)");
+        Instant target = SavedLog.nextSecond().plusMillis(1);
+        alpha.sql("DROP TABLE items");
+        log.save(alpha);
+
+        try (RestoredCopy copy = log.restore(alpha, backup, Optional.of(target))) {
+            assertEquals(
+                    List.of("1 nightly 4096 0"),
+                    SavedLog.query(
+                            alpha,
+                            copy,
+                            "app",
+                            "SELECT concat_ws(' ', id, name, @@group_concat_max_len, round(@@max_statement_time)) FROM items, mysql.event"));
+            assertFalse(Files.exists(fast.resolve("app/items.ibd")));
+        }
     }
 }

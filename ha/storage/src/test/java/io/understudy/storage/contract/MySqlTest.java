@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.database.ReplicationMode;
+import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
+import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.server.RealMySql;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -145,5 +148,26 @@ class MySqlTest extends AdoptionContract {
         }
         beta.promote(2);
         assertEquals(List.of("1", "2", "3", "4"), beta.sql("SELECT id FROM items ORDER BY id"));
+    }
+
+    @Test
+    void aRestoreReplaysWithTheSitesSettings() throws Exception {
+        alpha.site().configure("mysql_native_password = ON\n");
+        alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
+        beta.site().stop();
+        SavedLog log = new SavedLog(pair);
+        byte[] backup = log.backUp(alpha);
+        alpha.site().admin("CREATE USER legacy IDENTIFIED WITH mysql_native_password BY 'secret'");
+        log.save(alpha);
+
+        try (RestoredCopy copy = log.restore(alpha, backup, Optional.empty())) {
+            assertEquals(
+                    List.of("mysql_native_password"),
+                    SavedLog.query(
+                            alpha,
+                            copy,
+                            "app",
+                            "SELECT plugin FROM mysql.user WHERE user = 'legacy'"));
+        }
     }
 }

@@ -2,14 +2,18 @@ package io.understudy.storage.contract;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.host.Wait;
 import io.understudy.storage.postgresql.SharedBinaries;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
+import io.understudy.storage.snapshot.Sql;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -85,5 +89,25 @@ final class SavedLog {
         }
         copy.recover();
         return copy;
+    }
+
+    /** Opens a restored copy, reads all its tables, and returns the first column of a query. */
+    static List<String> query(EnginePair.Node node, RestoredCopy copy, String database, String sql)
+            throws Exception {
+        RestoredCopy.Login login = copy.open(0);
+        copy.check(login);
+        String url =
+                node.place.database().engine() == DatabaseConfiguration.Engine.POSTGRESQL
+                        ? "jdbc:postgresql://127.0.0.1:%d/%s"
+                        : "jdbc:mariadb://127.0.0.1:%d/%s?allowPublicKeyRetrieval=true";
+        try (Connection connection =
+                DriverManager.getConnection(
+                        url.formatted(login.port(), database), login.user(), login.password())) {
+            return Sql.column(connection, sql);
+        }
+    }
+
+    void dropPiece(int index) {
+        pieces.remove(index);
     }
 }

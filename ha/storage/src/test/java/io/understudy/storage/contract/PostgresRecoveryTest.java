@@ -1,0 +1,205 @@
+package io.understudy.storage.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.understudy.core.database.ReplicationMode;
+import io.understudy.core.lease.Epoch;
+import io.understudy.host.Wait;
+import io.understudy.os.process.ProcessId;
+import io.understudy.storage.postgresql.QuickDirectory;
+import io.understudy.storage.restore.RestoredCopy;
+import io.understudy.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A standby and a restore of the distribution's PostgreSQL have the rows, whatever a site has done.
+ */
+@Tag("full")
+class PostgresRecoveryTest {
+
+    private static final String ITEMS = "SELECT id FROM items ORDER BY id";
+
+    @TempDir(factory = QuickDirectory.class)
+    Path directory;
+
+    private EnginePair pair;
+    private EnginePair.Node alpha;
+    private EnginePair.Node beta;
+    private SavedLog log;
+
+    @BeforeEach
+    void install() throws Exception {
+        Path programs = PostgresInstallation.distribution().orElseThrow();
+        pair =
+                new EnginePair(
+                        directory,
+                        (home, port) ->
+                                Optional.of(new PostgresInstallation(home, port, programs)));
+        alpha = pair.alpha;
+        beta = pair.beta;
+        log = new SavedLog(pair);
+        pair.install();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        pair.close();
+    }
+
+    private List<String> restored(
+            byte[] backup, Optional<Instant> until, String database, String sql) throws Exception {
+        log.save(alpha);
+        try (RestoredCopy copy = log.restore(alpha, backup, until)) {
+            return SavedLog.query(alpha, copy, database, sql);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "recovery_target_time = '2026-11-03 10:00:00+00'",
+                "recovery_target = 'immediate'"
+            })
+    void aLeftoverTargetEndsNeitherARestoreNorTheStandby(String setting) throws Exception {
+        alpha.site().admin("ALTER SYSTEM SET " + setting);
+        pair.pair();
+        byte[] backup = log.backUp(alpha);
+        alpha.sql("INSERT INTO items VALUES (1)");
+        alpha.sql("INSERT INTO items VALUES (2)");
+
+        assertEquals(List.of("1", "2"), restored(backup, Optional.empty(), "app", ITEMS));
+        alpha.kill();
+        beta.promote(2);
+        assertEquals(List.of("1", "2"), beta.sql(ITEMS));
+    }
+
+    @Test
+    void aRestoreToJustBeforeDropDatabaseHasItsLastRow() throws Exception {
+        pair.pair();
+        alpha.sql("INSERT INTO items VALUES (1)");
+        byte[] backup = log.backUp(alpha);
+        alpha.site().admin("CREATE DATABASE crm TEMPLATE app");
+        Instant target = Instant.now();
+        alpha.site().admin("DROP DATABASE crm");
+
+        assertEquals(List.of("1"), restored(backup, Optional.of(target), "crm", ITEMS));
+    }
+
+    @Test
+    void aRestoreLeavesALiveTablespaceAlone() throws Exception {
+        alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, EnginePair.LIMIT);
+        beta.site().stop();
+        byte[] backup = log.backUp(alpha);
+        Path fast = alpha.site().home.resolve("fast");
+        Installation.run(alpha.site().asOwner("mkdir", fast));
+        alpha.site().admin("CREATE TABLESPACE fast LOCATION '" + fast + "'");
+        alpha.site().admin("CREATE TABLE items TABLESPACE fast AS SELECT 1 id");
+        Instant target = SavedLog.nextSecond();
+        alpha.site().admin("INSERT INTO items VALUES (2)");
+        alpha.site().admin("CHECKPOINT");
+        ProcessBuilder checksums =
+                alpha.site().asOwner("find", fast, "-type", "f", "-exec", "cksum", "{}", "+");
+        String before = Installation.run(checksums);
+
+        assertEquals(List.of("1"), restored(backup, Optional.of(target), "app", ITEMS));
+        assertEquals(before, Installation.run(checksums));
+        assertEquals(List.of("1", "2"), restored(backup, Optional.empty(), "app", ITEMS));
+    }
+
+    @Test
+    void aHoleInTheLogFailsTheRestore() throws Exception {
+        pair.pair();
+        byte[] backup = log.backUp(alpha);
+        for (int row = 0; row < 3; row++) {
+            alpha.sql("INSERT INTO items VALUES (" + row + ")");
+            log.save(alpha);
+        }
+        log.dropPiece(1);
+
+        Exception e =
+                assertThrows(
+                        IOException.class, () -> restored(backup, Optional.empty(), "app", ITEMS));
+        assertTrue(e.getMessage().contains("damaged or ends early"), e::toString);
+    }
+
+    @Test
+    void theCheckReadsMoreTablesThanThereAreLocksAndSkipsAnUnpopulatedView() throws Exception {
+        alpha.site().configure("max_connections = 20\nmax_locks_per_transaction = 10\n");
+        pair.pair();
+        alpha.sql("CREATE MATERIALIZED VIEW report AS SELECT 1 WITH NO DATA");
+        alpha.site()
+                .admin(
+                        "DO $$ BEGIN FOR n IN 1..1000 LOOP EXECUTE format('CREATE TABLE t%s (id int PRIMARY KEY, v text)', n); COMMIT; END LOOP; END $$");
+
+        assertEquals(
+                List.of("0"),
+                restored(log.backUp(alpha), Optional.empty(), "app", "SELECT count(*) FROM t1000"));
+    }
+
+    @Test
+    void theStandbyReportsAMissingLocaleAndAPausedReplayAndIsPromotedWithEveryRow()
+            throws Exception {
+        pair.pair();
+        alpha.site().admin("CREATE DATABASE crm");
+        alpha.site()
+                .admin("UPDATE pg_database SET datcollate = 'xx_XX.UTF-8' WHERE datname = 'crm'");
+        awaitFault(".*cannot open crm.*locale.*");
+        alpha.site().admin("DROP DATABASE crm");
+        awaitFault("");
+
+        beta.site().admin("SELECT pg_wal_replay_pause()");
+        alpha.sql("INSERT INTO items VALUES (1)");
+        awaitFault(".*replay is paused.*");
+
+        alpha.kill();
+        beta.promote(2);
+        assertEquals(List.of("1"), beta.sql(ITEMS));
+        awaitFault("");
+    }
+
+    @Test
+    void theStandbyReportsAReplayThatHangs() throws Exception {
+        pair.pair();
+        ProcessId startup =
+                ProcessId.of(
+                                Long.parseLong(
+                                        beta.site()
+                                                .admin(
+                                                        "SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'")))
+                        .orElseThrow();
+        startup.signal("STOP");
+        alpha.sql("INSERT INTO items VALUES (1)");
+        awaitFault(".*is stuck at.*");
+        startup.signal("CONT");
+        awaitFault("");
+    }
+
+    private void awaitFault(String pattern) throws Exception {
+        Wait.until(
+                "the fault '" + pattern + "'",
+                EnginePair.LIMIT,
+                () -> {
+                    pair.skip(Duration.ofSeconds(3));
+                    beta.engine.observe();
+                    return beta.engine
+                            .standbyFault()
+                            .map(Phrase::toString)
+                            .orElse("")
+                            .matches(pattern);
+                });
+    }
+}
