@@ -13,6 +13,7 @@ import io.understudy.backup.repository.Repository;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
 import io.understudy.core.copy.Retention;
+import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.node.face.RefusedException;
 import io.understudy.os.io.Streams;
@@ -21,6 +22,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -81,13 +84,23 @@ public final class ArchiveTask extends ClusterTask {
     /** Deletes the archives in the directory that the retention does not keep. */
     public void prune() throws IOException {
         directory.prune(
-                retention(context.plans().plan().keep()),
+                retention(directory, context.plans().plan().keep()),
                 node.wall().instant(),
                 Optional.of(archive()));
     }
 
-    private static Retention retention(int keep) {
-        return new Retention(keep, Optional.empty(), Optional.empty());
+    private Retention retention(ArchiveLocation location, int keep) throws IOException {
+        List<ZonedDateTime> scheduled =
+                location.list().stream()
+                        .filter(one -> one.store().equals(ArchiveLocation.SCHEDULED))
+                        .map(one -> one.taken().atZone(node.wall().getZone()))
+                        .toList();
+        int extra =
+                ArchiveName.parse(archive()).orElseThrow().scheduled()
+                        ? ExtraArchives.among(
+                                scheduled, Schedule.of(context.plans().plan().schedule()), keep)
+                        : 0;
+        return new Retention(keep + extra, Optional.empty(), Optional.empty());
     }
 
     /** Copies the archive to the off-site target, if there is one, and reads it back. */
@@ -115,11 +128,12 @@ public final class ArchiveTask extends ClusterTask {
         enterSilent(RunPart.Step.CHECKING);
         Repository repository = context.repositories().require();
         if (offSite) {
-            new OffSiteArchives(repository, context.repositories().list())
-                    .prune(
-                            retention(plan.offSiteKeep()),
-                            node.wall().instant(),
-                            Optional.of(archive()));
+            OffSiteArchives archives =
+                    new OffSiteArchives(repository, context.repositories().list());
+            archives.prune(
+                    retention(archives, plan.offSiteKeep()),
+                    node.wall().instant(),
+                    Optional.of(archive()));
         }
         repository.delete(context.repositories().list().unneeded());
     }

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The steps that restore databases beside the live ones: one to look at, or all for a drill. */
 public final class RestoreTask extends ClusterTask {
@@ -68,7 +69,7 @@ public final class RestoreTask extends ClusterTask {
     public void fetch() throws IOException, RefusedException {
         enterSilent(RunPart.Step.PREPARING);
         if (!isDrill()) {
-            kept.discard(order.store());
+
             context.logs().flush(order.store());
         }
         Map<String, BackupArchive> onNodes = new HashMap<>();
@@ -78,14 +79,16 @@ public final class RestoreTask extends ClusterTask {
                 .forEach(archive -> onNodes.put(archive.name(), archive));
         Optional<Repository> repository = context.repositories().open();
         RepositoryIndex index = index(repository, onNodes);
+        Predicate<Store> wanted = store -> isDrill() || store.equals(order.store());
         point =
                 RestorePoint.choose(
                         index,
                         archive ->
                                 order.archive() == null
                                         || archive.toString().equals(order.archive()),
-                        store -> isDrill() || store.equals(order.store()),
+                        wanted,
                         Optional.ofNullable(order.until()));
+        point.requireNoGap(index, wanted, Phrase.of("backup.gap-name-time"));
         String name = point.archive().toString();
         part().set(name);
         enter(
@@ -154,6 +157,8 @@ public final class RestoreTask extends ClusterTask {
         if (isDrill()) {
             reader.read(visitor);
         } else if (reader.manifest().databases().contains(order.store())) {
+            // Only now, so that a refused request leaves the previous copy.
+            kept.discard(order.store());
             reader.readOnly(order.store(), visitor);
         } else {
             throw new BackupException(

@@ -30,7 +30,7 @@ public record RestorePoint(
         ArchiveName archive, Optional<Instant> until, Map<Store, List<LogPiece>> logs) {
     private static final Pattern ZONED =
             Pattern.compile(
-                    "(\\d{4}-\\d\\d-\\d\\d)[Tt ]\\s*(\\d\\d:\\d\\d(?::\\d\\d)?)(?:[.,]\\d+)?\\s*(?:(Z|UTC)|([+-]\\d\\d):?(\\d\\d)?)?",
+                    "(\\d{4}-\\d\\d-\\d\\d)[Tt ]\\s*(\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,6})?)?)(?:(?<=\\d{6})\\d+)?\\s*(?:(Z|UTC)|([+-]\\d\\d):?(\\d\\d)?)?",
                     Pattern.CASE_INSENSITIVE);
 
     /** Reads a time as people, date(1) and the databases write it; empty for {@code latest}. */
@@ -51,7 +51,7 @@ public record RestorePoint(
                                             ? ""
                                             : parts.group(1)
                                                     + "T"
-                                                    + parts.group(2)
+                                                    + parts.group(2).replace(',', '.')
                                                     + (parts.group(3) != null
                                                             ? "Z"
                                                             : parts.group(4)
@@ -135,6 +135,24 @@ public record RestorePoint(
         return new RestorePoint(archive, until, logs);
     }
 
+    /**
+     * Throws if the newest data is wanted, and a database has later log that this restore cannot
+     * reach.
+     *
+     * @param next how to restore anyway
+     */
+    public void requireNoGap(RepositoryIndex index, Predicate<Store> wanted, Phrase next)
+            throws BackupException {
+        for (Map.Entry<Store, List<LogChain>> chains : index.chains().entrySet()) {
+            Store store = chains.getKey();
+            Instant saved = chains.getValue().get(0).last().time().truncatedTo(ChronoUnit.SECONDS);
+            if (until.isEmpty() && wanted.test(store) && saved.isAfter(timeOf(store))) {
+                throw new BackupException(
+                        Phrase.of("backup.log-gap", store, timeOf(store), saved), next);
+            }
+        }
+    }
+
     private Instant reach() {
         return logs.keySet().stream()
                 .map(this::timeOf)
@@ -145,9 +163,9 @@ public record RestorePoint(
     /** Returns the time whose data a store gets. */
     public Instant timeOf(Store store) {
         List<LogPiece> pieces = logs.get(store);
-        return (pieces == null
-                        ? archive.created()
-                        : until.orElse(pieces.get(pieces.size() - 1).time()))
-                .truncatedTo(ChronoUnit.SECONDS);
+        return pieces == null
+                ? archive.created().truncatedTo(ChronoUnit.SECONDS)
+                : until.orElse(
+                        pieces.get(pieces.size() - 1).time().truncatedTo(ChronoUnit.SECONDS));
     }
 }

@@ -79,7 +79,7 @@ public final class RestoredDatabase implements PreparedStore {
     /** The first half of {@link #recover}; tells the bytes of each read. */
     public void fetchLog(LongConsumer progress) throws IOException {
         if (logs.isPresent()) {
-            logs.get().addTo(copy, store, progress);
+            logs.get().read(store, progress, copy::addLog);
         }
     }
 

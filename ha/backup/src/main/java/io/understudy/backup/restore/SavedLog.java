@@ -8,9 +8,9 @@ import io.understudy.backup.repository.LogPiece;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RestorePoint;
 import io.understudy.os.io.Streams;
-import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.text.Phrase;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,14 @@ public record SavedLog(Repository repository, RestorePoint point, Passphrase pas
         return point.until().filter(time -> point.logs().containsKey(store));
     }
 
-    void addTo(RestoredCopy copy, Store store, LongConsumer progress) throws IOException {
+    /** Authenticates every piece that a restore needs. */
+    public void verify() throws IOException {
+        for (Store store : point.logs().keySet()) {
+            read(store, bytes -> {}, piece -> piece.transferTo(OutputStream.nullOutputStream()));
+        }
+    }
+
+    void read(Store store, LongConsumer progress, LogCipher.Reader reader) throws IOException {
         Map<String, LogPiece> pieces = new LinkedHashMap<>();
         point.logs()
                 .getOrDefault(store, List.of())
@@ -38,7 +45,7 @@ public record SavedLog(Repository repository, RestorePoint point, Passphrase pas
                         cipher.decrypt(
                                 Streams.counted(content, progress),
                                 pieces.get(name).identity(),
-                                copy::addLog);
+                                reader);
                     } catch (BackupException e) {
                         throw new BackupException(
                                 Phrase.of("backup.log-unusable", name, e.phrase()), e.next());

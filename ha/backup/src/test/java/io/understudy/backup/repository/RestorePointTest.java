@@ -2,9 +2,11 @@ package io.understudy.backup.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Store;
+import io.understudy.text.Phrase;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +68,7 @@ class RestorePointTest {
     @ValueSource(
             strings = {
                 "2027-01-05T09:41:00+08:00",
-                " 2027-01-05 09:41:00.25+08 ",
+                " 2027-01-05 09:41:00.00+08 ",
                 "2027-01-05 01:41 UTC",
                 "2027-01-05T10:41:00+0900"
             })
@@ -138,5 +140,34 @@ class RestorePointTest {
                 assertEquals(minute(minute), at(minute).timeOf(STORE));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2027-01-05 10:19:40.06388+00", "2027-01-05T18:19:40,063880123+08:00"})
+    void theFractionOfASecondIsKept(String typed) throws BackupException {
+        assertEquals(
+                Optional.of(Instant.parse("2027-01-05T10:19:40.06388Z")), RestorePoint.time(typed));
+    }
+
+    private void restoreLatest() throws BackupException {
+        RestorePoint.choose(index(), archive -> true, store -> true, Optional.empty())
+                .requireNoGap(index(), store -> true, Phrase.plain(""));
+    }
+
+    @Test
+    void aGapBeforeTheNewestDataIsRefusedWithBothTimesUntilANewArchiveCoversIt()
+            throws BackupException {
+        piece(1, 0, 1, 1, archive(0));
+        piece(9, 1, 5, 1, null);
+        LogPiece lost = piece(2, 1, 2, 2, null);
+        piece(3, 2, 7, 2, null);
+        restoreLatest();
+
+        files.remove(lost.name());
+        String message = assertThrows(BackupException.class, this::restoreLatest).getMessage();
+        assertTrue(message.contains("00:05:00Z") && message.contains("00:07:00Z"), message);
+
+        piece(4, 3, 9, 2, archive(8));
+        restoreLatest();
     }
 }

@@ -54,6 +54,9 @@ final class ArchiveOptions implements AutoCloseable {
     @Option(names = "--to-time", paramLabel = "TIME", descriptionKey = "archive.option.time")
     private String time;
 
+    @Option(names = "--accept-loss", descriptionKey = "archive.option.accept-loss")
+    private boolean acceptLoss;
+
     @Option(
             names = "--passphrase-file",
             required = true,
@@ -103,6 +106,12 @@ final class ArchiveOptions implements AutoCloseable {
                                         || chosen.equals(archive.toString()),
                         wanted,
                         until);
+        if (!acceptLoss) {
+            point.requireNoGap(
+                    index.only(point.archive().prefix()),
+                    wanted,
+                    Phrase.of("backup.gap-accept-loss"));
+        }
         logs = Optional.of(new SavedLog(repository, point, passphrase));
         return new ArchiveReader(repository.open(point.archive().toString()), passphrase);
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code understudy cluster-backup verify}: reads a whole archive, without a node. */
+/** {@code understudy cluster-backup verify}: reads a whole archive and its log, without a node. */
 @Command(name = "verify")
 final class VerifyBackupCommand implements Callable<Integer> {
 
@@ -26,6 +26,9 @@ final class VerifyBackupCommand implements Callable<Integer> {
         try (ArchiveOptions source = archive;
                 ArchiveReader reader = source.open(console, any -> true)) {
             reader.verify();
+            if (source.logs().isPresent()) {
+                source.logs().get().verify();
+            }
             RestorePlan.check(reader.manifest());
             ClusterBackupCommands.describe(console, reader.manifest());
             boolean complete = reader.manifest().warnings().isEmpty();
