@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** What happens after the casting vote has settled a split. */
+/** What happens after a split, or after a host was set back. */
 record SplitSubsystem(Splits service, LoserData data) {
 
     /** Repeated, because the loser may answer for an address until it has stopped. */
@@ -41,8 +41,10 @@ record SplitSubsystem(Splits service, LoserData data) {
                 (code, severity, details) ->
                         history.events().append(Optional.empty(), code, severity, details);
         Runnable announce = () -> announce(executors, host.guard(), recoveries);
-        cluster.casting()
-                .onSplit(new SplitRecorder(repository, data, events, announce, context.wall()));
+        SplitRecorder recorder =
+                new SplitRecorder(repository, data, events, announce, context.wall());
+        cluster.casting().onSplit(recorder);
+        recoveries.historyCheck().serve(cluster.server(), recorder);
         SplitNode local = new LocalSplitNode(context.node().name().value(), repository, data);
         RemoteSplitNode.serve(cluster.server(), local);
         return new SplitSubsystem(

@@ -114,6 +114,8 @@ class PeerProtocolTest {
                                 "stream /configuration-history",
                                 "stream /content-check/rows",
                                 "stream /content-check/start",
+                                "stream /history/compare",
+                                "stream /history/positions",
                                 "stream /service/act",
                                 "stream /service/image")),
                 newer,

@@ -24,7 +24,8 @@ public record SettledSplit(
         instances = Set.copyOf(instances);
     }
 
-    static SettledSplit of(
+    /** Returns a split whose ID is its time. */
+    public static SettledSplit of(
             Instant partedAt, NodeName winner, NodeName loser, Set<InstanceName> instances) {
         return new SettledSplit(ID.format(partedAt), partedAt, winner, loser, instances);
     }

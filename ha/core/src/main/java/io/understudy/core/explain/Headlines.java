@@ -98,6 +98,10 @@ public final class Headlines {
                                                     ? restartOr(o, "next.failed-alone")
                                                     : "next.failed-mode")
                             .remedy(o -> offered(o, OperatorAction.RECOVER)),
+                    new HeadlineRow("holder-unreachable", ALARM, Headlines::isHolderUnreachable)
+                            .since(Observed.SILENCE)
+                            .why("why.holder-unreachable")
+                            .next("next.holder-unreachable"),
                     new HeadlineRow("stale-copy", ALARM, o -> o.waitsWithoutOne("NOT_IN_SYNC"))
                             .since(Observed.UNSERVED, "UNPROTECTED")
                             .why(o -> serverLossOr(o, "why.stale-copy"))
@@ -269,7 +273,7 @@ public final class Headlines {
                                     "split-settled",
                                     WARN,
                                     o -> CastingSituations.split(o).isPresent())
-                            .since("SPLIT_SETTLED")
+                            .since("SPLIT_SETTLED", "DATA_SET_BACK")
                             .why("casting.split")
                             .next("next.split-settled"),
                     new HeadlineRow("arbiters-differ", WARN, CastingSituations::arbitersDiffer)
@@ -599,6 +603,16 @@ public final class Headlines {
         return o.instance().files().isEmpty() || o.instance().cold()
                 ? coldOr(o, "why.normal")
                 : "why.normal-files";
+    }
+
+    /** While the holder may be serving, nobody is advised to take over by force. */
+    private static boolean isHolderUnreachable(Observed o) {
+        return o.waitsFor("HOLDER_LIVES")
+                && Stream.of("NOT_IN_SYNC", "PINNED").anyMatch(o::waitsFor)
+                && o.unheard()
+                        .flatMap(o::member)
+                        .filter(holder -> new LostMember(holder).how().equals("loss.SILENT"))
+                        .isPresent();
     }
 
     private static String whileNotInSync(Observed o) {

@@ -289,6 +289,11 @@ final class Claiming {
             return;
         }
         t.s.ledger.learn(Optional.of(entry));
+        if (t.s.ledger.claimAcceptsLoss()) {
+            t.tell(
+                    EventCode.LOSS_ACCEPTED,
+                    Map.of("node", t.self().value(), "peer", t.peer().value()));
+        }
         if (t.settings.data().present()
                 && !t.settings.alone()
                 && t.s.ledger.inSyncBefore().contains(t.peer())) {

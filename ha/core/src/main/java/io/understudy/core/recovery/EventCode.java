@@ -58,6 +58,8 @@ public enum EventCode {
     HOLD_ENDS_SOON(Severity.WARNING),
     /** Maintenance of the instance has ended by itself. */
     HOLD_ENDED(Severity.INFO),
+    /** This node takes over because an operator has accepted a loss. */
+    LOSS_ACCEPTED(Severity.ALARM),
     /** The tenure was refused by the ledger. */
     NOT_PROMOTABLE(Severity.WARNING),
     /** The services are being stopped for the last copy of a planned move. */

@@ -1,6 +1,7 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.peer.Contact;
+import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.Optional;
@@ -125,6 +126,29 @@ final class Fulfilment {
             leaveToPeer(t);
         } else {
             t.conclude(Optional.of(Refusal.HOLDER_LIVES));
+        }
+    }
+
+    /**
+     * An accepted loss covers what the peer wrote before the request. It ends once the peer has
+     * renewed its lease since, or may have done so unseen.
+     */
+    static void endOutdatedConsent(Turn t) {
+        Optional<Moment> asked =
+                t.s.request
+                        .filter(request -> request.claims() && request.acceptLoss())
+                        .map(Situation.Request::asked);
+        if (asked.isEmpty()) {
+            return;
+        }
+        LeaseState lease = t.s.lease;
+        if (lease.current().isHeldBy(t.peer())
+                && !lease.current().isFree()
+                && lease.since().isAfter(asked.get().plus(t.timers().renewEvery()))) {
+            t.conclude(Optional.of(Refusal.HOLDER_LIVES));
+        } else if (!lease.votersAnswer()
+                && t.reached(Moment.later(asked.get(), lease.readAt()).plus(t.timers().lease()))) {
+            t.conclude(Optional.of(Refusal.NO_MAJORITY));
         }
     }
 

@@ -151,6 +151,11 @@ public final class Situation implements Cloneable {
         return request.filter(Request::claims).isPresent();
     }
 
+    /** Returns whether an operator accepted a loss for this tenure. */
+    public boolean lossAccepted() {
+        return ledger.claimAcceptsLoss();
+    }
+
     /** Returns the phase. */
     public Phase phase() {
         return phase;

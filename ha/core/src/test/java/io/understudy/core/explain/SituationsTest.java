@@ -541,6 +541,20 @@ class SituationsTest {
     }
 
     @Test
+    void a_cut_link_is_no_reason_to_accept_a_loss() {
+        DrivenPair beta =
+                DrivenPair.node(BETA, true, false)
+                        .watching(ALPHA, entry(ALPHA, false, ALPHA))
+                        .contact(Contact.SILENT);
+        ExplanationView view =
+                Seen.nobody()
+                        .from("beta")
+                        .lost("alpha", "SILENT")
+                        .explain(Map.of(), silent("alpha"), part(beta));
+        assertEquals("holder-unreachable", view.headline().situation());
+    }
+
+    @Test
     void version_skew() {
         ExplanationView view =
                 Seen.serving("alpha")

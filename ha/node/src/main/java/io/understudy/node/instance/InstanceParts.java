@@ -53,6 +53,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -76,6 +77,8 @@ public final class InstanceParts implements AutoCloseable {
     private volatile Settings settings;
     private volatile Optional<Member> partner;
     private final Map<String, Replica> engines = new LinkedHashMap<>();
+    private final InstanceHistory history = new InstanceHistory(engines);
+    private volatile Map<String, Phrase> peerFaults = Map.of();
     private final HungPrimaries hung = new HungPrimaries();
     private final ServiceRunner services;
     private final ServiceRunner onBoth;
@@ -295,15 +298,36 @@ public final class InstanceParts implements AutoCloseable {
         return contents;
     }
 
-    /** Returns the stores whose content differs on the standby, while this node serves. */
+    public InstanceHistory history() {
+        return history;
+    }
+
+    /** Returns why this node's standby databases could not serve, by name. Does not block. */
+    public Map<String, Phrase> standbyFaults() {
+        Map<String, Phrase> faults = new TreeMap<>();
+        engines.forEach(
+                (name, engine) ->
+                        engine.standbyFault().ifPresent(fault -> faults.put(name, fault)));
+        return faults;
+    }
+
+    /** Takes the other node's {@link #standbyFaults}. */
+    public void setPeerFaults(Map<String, Phrase> faults) {
+        peerFaults = faults;
+    }
+
+    private Optional<Phrase> standbyProblem(String store) {
+        return contents.difference(store).or(() -> Optional.ofNullable(peerFaults.get(store)));
+    }
+
+    /** Returns the stores that differ or do not work on the standby, while this node serves. */
     public List<DatabaseFacts> differences() {
         return coming.isEmpty() || frozen || partner.isEmpty()
                 ? List.of()
                 : configured.replicatedStores().stream()
                         .flatMap(
                                 store ->
-                                        contents
-                                                .difference(store)
+                                        standbyProblem(store)
                                                 .map(why -> DatabaseFacts.differing(store, why))
                                                 .stream())
                         .toList();
@@ -608,6 +632,7 @@ public final class InstanceParts implements AutoCloseable {
             }
             anyWritable = true;
         }
+        history.started();
         return StepOutcome.DONE;
     }
 
@@ -625,6 +650,7 @@ public final class InstanceParts implements AutoCloseable {
         contents.clear();
         files.follow(epoch);
         copies.follow(epoch, made.lossEpoch(configured, epoch), settings.timers().startLimit());
+        history.verified();
         return StepOutcome.DONE;
     }
 

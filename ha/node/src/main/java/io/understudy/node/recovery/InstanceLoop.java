@@ -23,6 +23,7 @@ import io.understudy.node.instance.InstanceParts;
 import io.understudy.node.instance.StepProblem;
 import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
+import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,6 +88,10 @@ public final class InstanceLoop implements AutoCloseable {
             return new Event.StepEnded(
                     step.ticket(), StepOutcome.FAILED, Optional.of(Phrase.of("host.not-rejoined")));
         }
+        Optional<Phrase> setBack = compareHistories(step);
+        if (setBack.isPresent()) {
+            return new Event.StepEnded(step.ticket(), StepOutcome.FAILED, setBack);
+        }
         if (step.step() == Step.DATABASE_STANDBY && situation.rebuildRequested()) {
             parts.instance().databases().forEach(one -> parts.engine(one.name()).requestRebuild());
             parts.files().requestRebuild();
@@ -94,6 +99,20 @@ public final class InstanceLoop implements AutoCloseable {
         return LastCopySteps.covers(step.step())
                 ? all.lastCopies().carryOut(instance, step)
                 : parts.carryOut(step);
+    }
+
+    /** Returns why a step must not run. */
+    private Optional<Phrase> compareHistories(Effect.Execute step)
+            throws IOException, DatabaseException, InterruptedException {
+        if (settings().alone() || parts.instance().databases().isEmpty()) {
+            return Optional.empty();
+        }
+        if (step.step() == Step.DATABASE_STANDBY) {
+            all.historyCheck().beforeFollowing(parts, settings().peer(), step.epoch());
+        }
+        return step.step() == Step.DATABASE_PRIMARY && !situation.lossAccepted()
+                ? all.historyCheck().beforeLeading(parts, settings().peer())
+                : Optional.empty();
     }
 
     void begin() {

@@ -41,6 +41,7 @@ import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
 import io.understudy.node.report.ReadReports;
 import io.understudy.node.service.PresenceDomain;
+import io.understudy.node.split.HistoryCheck;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
@@ -113,6 +114,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private final Moment begun;
     private final ClaimPace pace;
     private final LastCopySteps lastCopies;
+    private final HistoryCheck historyCheck;
     private volatile boolean stoppingAll;
     private int sinceFigures;
     private List<GroupConfiguration> configured = List.of();
@@ -120,6 +122,11 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     public Recoveries(Surroundings around) {
         this.around = around;
         this.lastCopies = new LastCopySteps(around.operations());
+        this.historyCheck =
+                new HistoryCheck(
+                        around.peering(),
+                        around.nanos(),
+                        name -> loop(name).map(InstanceLoop::parts));
         this.pace = new ClaimPace(around.nanos());
         this.begun = new Moment(around.nanos().getAsLong());
         this.reporter =
@@ -398,6 +405,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                             content.get().instances().get(loop.settings().instance().value());
                     if (of != null) {
                         loop.given(of);
+                        loop.parts().setPeerFaults(of.standbyFaults());
                         loop.parts().builtInServices().setPeerServices(of.services());
                         loop.reported(
                                 new Event.PeerReport(
@@ -434,6 +442,10 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
 
     LastCopySteps lastCopies() {
         return lastCopies;
+    }
+
+    public HistoryCheck historyCheck() {
+        return historyCheck;
     }
 
     ClaimPace pace() {

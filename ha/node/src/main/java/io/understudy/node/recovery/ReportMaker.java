@@ -181,7 +181,8 @@ final class ReportMaker {
                 s.failed() ? loop.trouble().orElse(null) : null,
                 NodeExplainer.stops(loop.evidence()),
                 seen.files().stream().map(f -> DirectoryView.of(node.name().value(), f)).toList(),
-                s.frozen());
+                s.frozen(),
+                loop.parts().standbyFaults());
     }
 
     /** For as long as the other node may need it: an age makes every report news. */

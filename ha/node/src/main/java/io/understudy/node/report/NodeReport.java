@@ -41,6 +41,8 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
      * @param trouble what failed there, in words that outlive the service's own; null: nothing did
      * @param stops what stops it from what, as {@link io.understudy.core.explain.NodeWord#stops}
      * @param frozen whether its processes are frozen; false from release f481223b and earlier
+     * @param standbyFaults why its standby databases could not serve, by name; empty from release
+     *     1.0.0 and earlier
      */
     public record OfInstance(
             Phase phase,
@@ -65,10 +67,12 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
             @EnglishInJson Phrase trouble,
             List<String> stops,
             List<DirectoryView> files,
-            Boolean frozen) {
+            Boolean frozen,
+            Map<String, Phrase> standbyFaults) {
 
         /** One of an earlier version does not tell everything. */
         public OfInstance {
+            standbyFaults = standbyFaults == null ? Map.of() : Map.copyOf(standbyFaults);
             frozen = Boolean.TRUE.equals(frozen);
             files = files == null ? List.of() : List.copyOf(files);
             stops = stops == null ? List.of() : List.copyOf(stops);

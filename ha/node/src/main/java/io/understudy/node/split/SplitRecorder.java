@@ -3,12 +3,15 @@ package io.understudy.node.split;
 import io.understudy.cluster.casting.SettledSplit;
 import io.understudy.cluster.casting.SplitListener;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Records a settled split on both nodes and protects the loser's data.
@@ -27,9 +30,21 @@ public record SplitRecorder(
     @Override
     public void won(SettledSplit split) throws IOException {
         announce.run();
+        report("SPLIT_SETTLED", split);
+    }
+
+    /** Records that this node serves older data than its peer has, and returns the split's time. */
+    Instant wonAfterSetBack(InstanceName instance, NodeName self, NodeName peer)
+            throws IOException {
+        Instant now = wall.instant();
+        report("DATA_SET_BACK", SettledSplit.of(now, self, peer, Set.of(instance)));
+        return now;
+    }
+
+    private void report(String code, SettledSplit split) throws IOException {
         if (repository.save(toRecord(split, Map.of()))) {
             events.write(
-                    "SPLIT_SETTLED",
+                    code,
                     "ALARM",
                     Map.of(
                             "id",

@@ -13,6 +13,7 @@ import io.understudy.core.recovery.Situation;
 import io.understudy.core.time.Moment;
 import io.understudy.node.report.NodeReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,8 @@ class KnownTest {
                         null,
                         List.of(),
                         List.of(),
-                        false);
+                        false,
+                        Map.of());
         Situation justStarted = Situation.begin(new Moment(0));
         Known known = Known.of(Optional.of(justStarted), Optional.empty(), Optional.of(report));
         assertEquals(Optional.of(entry), known.ledger());

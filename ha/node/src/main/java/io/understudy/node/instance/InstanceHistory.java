@@ -1,0 +1,80 @@
+package io.understudy.node.instance;
+
+import io.understudy.storage.replica.Replica;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The {@link CopyHistory} of each database of an instance on this node. Thread-safe. */
+public final class InstanceHistory {
+
+    private static final System.Logger LOG = System.getLogger(InstanceHistory.class.getName());
+
+    private final Map<String, Replica> engines;
+    private volatile boolean started;
+    private volatile boolean verified;
+
+    InstanceHistory(Map<String, Replica> engines) {
+        this.engines = engines;
+    }
+
+    /** Returns whether the databases have neither led nor followed since this node's start. */
+    public boolean isFirstStart() {
+        return !started && !verified;
+    }
+
+    void started() {
+        started = true;
+    }
+
+    /** Notes that the other node has no newer data. A disk is not set back under a running node. */
+    public void verified() {
+        verified = true;
+    }
+
+    /** Returns the positions by database. */
+    public Map<String, String> sharedPositions() {
+        Map<String, String> positions = new TreeMap<>();
+        engines.forEach(
+                (name, engine) -> {
+                    try {
+                        engine.history()
+                                .sharedPosition()
+                                .ifPresent(position -> positions.put(name, position));
+                    } catch (IOException e) {
+                        warn(name, e);
+                    }
+                });
+        return positions;
+    }
+
+    /** Returns a database that has lost what the other node's positions prove it once had. */
+    public Optional<String> findSetBack(Map<String, String> positions) {
+        return engines.keySet().stream()
+                .filter(
+                        name ->
+                                !verified
+                                        && positions.containsKey(name)
+                                        && lacks(name, positions.get(name)))
+                .findFirst();
+    }
+
+    private boolean lacks(String name, String position) {
+        try {
+            return engines.get(name).history().lacks(position);
+        } catch (IOException e) {
+            warn(name, e);
+            return false;
+        }
+    }
+
+    /** A damaged copy must not keep the other from serving, or itself from being rebuilt. */
+    private static void warn(String name, IOException e) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "the log of database {0} cannot be compared with the other copy: {1}",
+                name,
+                e.toString());
+    }
+}
