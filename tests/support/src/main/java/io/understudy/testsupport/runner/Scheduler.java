@@ -12,7 +12,8 @@ final class Scheduler {
     /** Even a batch that only waits has bursts. */
     private static final double MIN_CORES = 0.5;
 
-    private static final double MIN_CLUSTER_CORES = 0.8;
+    /** Two cores carry two clusters that mostly wait, and one other batch. */
+    private static final double MIN_CLUSTER_CORES = 0.75;
 
     /** Keeps the first short batches from deciding how slow the host is. */
     private static final long PRIOR_MILLIS = 120_000;
