@@ -106,7 +106,9 @@ final class ArchiveOptions implements AutoCloseable {
                                         || chosen.equals(archive.toString()),
                         wanted,
                         until);
-        if (!acceptLoss) {
+        // A named archive that no log continues is restored as it is.
+        boolean asArchived = point.archive().toString().equals(chosen) && point.logs().isEmpty();
+        if (!acceptLoss && !asArchived) {
             point.requireNoGap(
                     index.only(point.archive().prefix()),
                     wanted,
