@@ -51,11 +51,23 @@ class AdoptedRestartIT extends AdoptedPair {
                 assertHasFiles(BETA, files(ALPHA));
 
                 hosts.type(BETA, DebianDatabases.PSQL + "-c 'SELECT pg_wal_replay_pause()'");
+                pair.awaitOutput(
+                        ALPHA, GuidePair.curl(ALPHA, "cluster"), "\"promotable\" ?: ?false");
+                pair.awaitOutput(ALPHA, "understudy status", "replay is paused");
+                hosts.type(BETA, DebianDatabases.PSQL + "-c 'SELECT pg_wal_replay_resume()'");
+                pair.awaitReady("site");
+
+                String replay =
+                        hosts.type(
+                                BETA,
+                                DebianDatabases.PSQL
+                                        + "-c \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'\"");
+                hosts.type(BETA, "kill -STOP " + replay);
                 load.awaitWrites();
                 hosts.at(ALPHA).type("understudy switchover site --wait 1s\n");
                 pair.awaitOutput(ALPHA, "understudy events", "until beta has caught up");
                 load.awaitWrites();
-                hosts.type(BETA, DebianDatabases.PSQL + "-c 'SELECT pg_wal_replay_resume()'");
+                hosts.type(BETA, "kill -CONT " + replay);
                 pair.awaitOutput(BETA, "understudy status", "active on beta");
                 load.assertNothingLost();
             }

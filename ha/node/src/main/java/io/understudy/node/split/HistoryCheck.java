@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -45,6 +46,9 @@ public final class HistoryCheck {
     private final LongSupplier nanos;
     private final Function<InstanceName, Optional<InstanceParts>> instances;
     private volatile SplitRecorder splits;
+
+    /** A peer that asks again must not open another split. */
+    private final Map<InstanceName, Instant> splitTimes = new ConcurrentHashMap<>();
 
     /** On the wire. There are no positions in a question, or from a node that is still starting. */
     record Positions(String instance, String node, Map<String, String> byDatabase) {}
@@ -168,6 +172,9 @@ public final class HistoryCheck {
         if (parts.history().findSetBack(other.byDatabase()).isEmpty()) {
             return new Result(null);
         }
-        return new Result(splits.wonAfterSetBack(instance, self(), NodeName.of(other.node())));
+        Instant at = splitTimes.computeIfAbsent(instance, first -> splits.wall().instant());
+        splits.wonAfterSetBack(
+                SettledSplit.of(at, self(), NodeName.of(other.node()), Set.of(instance)));
+        return new Result(at);
     }
 }

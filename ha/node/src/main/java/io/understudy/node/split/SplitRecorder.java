@@ -3,15 +3,12 @@ package io.understudy.node.split;
 import io.understudy.cluster.casting.SettledSplit;
 import io.understudy.cluster.casting.SplitListener;
 import io.understudy.core.instance.InstanceName;
-import io.understudy.core.node.NodeName;
 import java.io.IOException;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Records a settled split on both nodes and protects the loser's data.
@@ -33,12 +30,9 @@ public record SplitRecorder(
         report("SPLIT_SETTLED", split);
     }
 
-    /** Records that this node serves older data than its peer has, and returns the split's time. */
-    Instant wonAfterSetBack(InstanceName instance, NodeName self, NodeName peer)
-            throws IOException {
-        Instant now = wall.instant();
-        report("DATA_SET_BACK", SettledSplit.of(now, self, peer, Set.of(instance)));
-        return now;
+    /** Records that this node serves older data than its peer has. */
+    void wonAfterSetBack(SettledSplit split) throws IOException {
+        report("DATA_SET_BACK", split);
     }
 
     private void report(String code, SettledSplit split) throws IOException {
