@@ -56,13 +56,16 @@ final class Line {
     /**
      * Asks.
      *
+     * @param began when the call began. One that used its time up while this line was opened says
+     *     nothing against it; on a slow link every new line would be closed again.
      * @param wanted when this is completed by anybody, the answer is no longer waited for
      * @return the answer's body, or a {@link PeerException}
      */
-    CompletableFuture<byte[]> ask(String path, byte[] body, CompletableFuture<?> wanted) {
+    CompletableFuture<byte[]> ask(
+            String path, byte[] body, long began, CompletableFuture<?> wanted) {
         long number = numbers.incrementAndGet();
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        questions.put(number, new Question(path, answer, System.nanoTime()));
+        questions.put(number, new Question(path, answer, began));
         if (!leaving.offer(new Frame(Frame.Kind.CALL, number, new Call(path, body).encoded()))) {
             doubted = true;
             fail(number, Phrase.of("peer.backlog", peer, WAITING));

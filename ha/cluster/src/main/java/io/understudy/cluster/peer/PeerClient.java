@@ -197,6 +197,7 @@ public final class PeerClient implements AutoCloseable {
                                     bytes.length,
                                     PeerServer.MAXIMUM_BODY)));
         }
+        long began = System.nanoTime();
         CompletableFuture<byte[]> result = wanted(peer, path, limit);
         byHosts(
                 peer,
@@ -204,7 +205,7 @@ public final class PeerClient implements AutoCloseable {
                 result,
                 host ->
                         lines.to(peer, host, port)
-                                .thenCompose(line -> line.ask(path, bytes, result)));
+                                .thenCompose(line -> line.ask(path, bytes, began, result)));
         return result.thenApply(answer -> parse(peer, path, answer, endpoint.response()));
     }
 
