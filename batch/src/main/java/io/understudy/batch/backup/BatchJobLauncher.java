@@ -34,8 +34,9 @@ public final class BatchJobLauncher implements JobLauncher {
         this.node = node;
     }
 
+    /** One at a time: the repository cannot be searched while it is creating an instance. */
     @Override
-    public void launch(Job job, JobKey key, boolean resumed) {
+    public synchronized void launch(Job job, JobKey key, boolean resumed) {
         Properties parameters = new Properties();
         parameters.putAll(
                 Map.of(
@@ -72,7 +73,10 @@ public final class BatchJobLauncher implements JobLauncher {
                                             .entrySet()
                                             .containsAll(parameters.entrySet()))
                     .max(Long::compare);
-        } catch (BatchRuntimeException neverRun) {
+        } catch (RuntimeException e) {
+            // The job never ran, or a kill left an instance without a status, which JBatch
+            // dereferences.
+            LOG.log(System.Logger.Level.DEBUG, "no execution to restart; the job starts anew", e);
             return Optional.empty();
         }
     }
