@@ -62,9 +62,10 @@ class ComwareReleasesTest {
 
     @BeforeAll
     static void start() throws IOException {
+        // JUnit starts a further test for each one that waits, so all may be queued at once.
         PushLimits limits =
                 new PushLimits(
-                        16, 8, 100, Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ZERO);
+                        16, 8, 1000, Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ZERO);
         visits = new DeviceVisits(ShellPushTest.templates(), limits, new Random(1));
     }
 
@@ -340,7 +341,9 @@ class ComwareReleasesTest {
     }
 
     private static void undoWith(Switch sw, Fault fault, int index) throws Exception {
-        String wayBack = sw.push().wayBack();
+        PushOutcome pushed = sw.push();
+        assertDone(pushed);
+        String wayBack = pushed.wayBack();
         sw.inject(fault, index);
 
         if (sw.undo(wayBack).end() != End.DONE) {
