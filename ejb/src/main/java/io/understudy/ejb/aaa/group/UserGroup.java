@@ -10,7 +10,11 @@ import java.util.stream.Stream;
 public record UserGroup(
         String name, long members, List<AttributeRule> checks, List<AttributeRule> replies) {
 
-    private static final AttributeRule FALL_THROUGH = new AttributeRule("Fall-Through", "=", "Yes");
+    /**
+     * Part of the policy. Its operator tells it from the rows of other tools, which the view lists.
+     */
+    private static final AttributeRule FALL_THROUGH =
+            new AttributeRule("Fall-Through", "+=", "Yes");
 
     /**
      * Returns this group with another policy, keeping the rules of other tools. The replies are
@@ -65,6 +69,7 @@ public record UserGroup(
                 policy.times(),
                 policy.maxSessions(),
                 Stream.concat(otherRules(checks), otherRules(replies))
+                        .filter(rule -> !rule.equals(FALL_THROUGH))
                         .map(AttributeRule::masked)
                         .toList(),
                 version());
