@@ -76,7 +76,7 @@ public final class BatchJobLauncher implements JobLauncher {
         } catch (RuntimeException e) {
             // The job never ran, or a kill left an instance without a status, which JBatch
             // dereferences.
-            LOG.log(System.Logger.Level.DEBUG, "no execution to restart; the job starts anew", e);
+            LOG.log(System.Logger.Level.DEBUG, "no execution to restart; starting a new one", e);
             return Optional.empty();
         }
     }

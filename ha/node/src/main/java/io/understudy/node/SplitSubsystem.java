@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** What happens after a split, or after a host was set back. */
+/** Records splits, including those caused by a reverted host, and manages their data. */
 record SplitSubsystem(Splits service, LoserData data) {
 
     /** Repeated, because the loser may answer for an address until it has stopped. */
