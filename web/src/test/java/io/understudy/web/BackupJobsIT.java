@@ -20,6 +20,7 @@ import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.CopyRunView;
 import io.understudy.os.files.DurableFile;
+import io.understudy.testsupport.FreePorts;
 import jakarta.batch.operations.JobOperator;
 import jakarta.batch.runtime.BatchRuntime;
 import jakarta.batch.runtime.BatchStatus;
@@ -87,6 +88,7 @@ class BackupJobsIT {
                         FailingSteps.class,
                         BackupTestNode.class,
                         LoopbackNode.class,
+                        FreePorts.class,
                         TestJobs.class,
                         Configured.class)
                 .addPackages(true, "org.awaitility", "org.hamcrest");

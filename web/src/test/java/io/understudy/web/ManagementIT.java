@@ -24,6 +24,7 @@ import io.understudy.part.store.PartPostgres;
 import io.understudy.part.view.SheetReport;
 import io.understudy.presence.store.PresenceTables;
 import io.understudy.testsupport.EmbeddedPostgres;
+import io.understudy.testsupport.FreePorts;
 import io.understudy.testsupport.TestCache;
 import io.understudy.text.Phrase;
 import io.understudy.web.security.AdminToken;
@@ -95,7 +96,7 @@ class ManagementIT {
                 .importFrom(new File("target/understudy.war"))
                 .as(WebArchive.class)
                 .addClasses(PartPostgres.class, ServiceFixture.class)
-                .addClasses(EmbeddedPostgres.class, TestCache.class)
+                .addClasses(EmbeddedPostgres.class, TestCache.class, FreePorts.class)
                 .addPackages(true, "org.awaitility", "org.hamcrest");
     }
 
