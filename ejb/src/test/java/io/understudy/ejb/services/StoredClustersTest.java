@@ -94,6 +94,7 @@ class StoredClustersTest {
                 new ReplicatedConfiguration(
                         "services",
                         node,
+                        secret,
                         data.resolve(name),
                         server,
                         client,

@@ -62,7 +62,7 @@ class PeerProtocolTest {
     private static String key(PeerEndpoint<?, ?> endpoint) {
         String frame =
                 switch (endpoint.kind()) {
-                    case CALL -> "call";
+                    case CALL, MEMBER_CALL -> "call";
                     case NODE_CALL, STREAM -> "stream";
                     case CHANNEL, MEMBER_CHANNEL -> "channel";
                 };

@@ -161,6 +161,7 @@ class HttpsSupervisorTest {
                         new ReplicatedConfiguration(
                                 "console-authority",
                                 node,
+                                secret,
                                 data,
                                 server,
                                 client,

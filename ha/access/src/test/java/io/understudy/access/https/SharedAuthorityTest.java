@@ -53,6 +53,7 @@ class SharedAuthorityTest {
                         new ReplicatedConfiguration(
                                 "console-authority",
                                 node,
+                                SECRET,
                                 data,
                                 server,
                                 client,

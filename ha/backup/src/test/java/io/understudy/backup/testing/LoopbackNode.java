@@ -99,6 +99,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
                 new ReplicatedConfiguration(
                         "backup-state",
                         node,
+                        SECRET,
                         data.resolve("backup-state"),
                         server,
                         client,

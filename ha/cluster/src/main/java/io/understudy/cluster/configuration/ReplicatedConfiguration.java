@@ -3,6 +3,7 @@ package io.understudy.cluster.configuration;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.peer.PeerServer;
+import io.understudy.cluster.peer.Secret;
 import io.understudy.cluster.register.RegisterVoter;
 import io.understudy.cluster.register.SharedValue;
 import io.understudy.cluster.register.Suffrage;
@@ -60,6 +61,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
     private final Clock clock;
     private final Consumer<String> alarm;
     private final RegisterVoter voter;
+    private final DocumentSigner signer;
     private final SharedValue value;
     private final List<Consumer<Document>> listeners = new CopyOnWriteArrayList<>();
     private final SecureRandom random = new SecureRandom();
@@ -72,6 +74,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
      *
      * @param space names its registers and addresses, different from any other's
      * @param node this member
+     * @param secret signs the documents
      * @param directory {@code DATA/configuration}, this member's own
      * @param server answers the others; told before it starts
      * @param client calls the others; closed by its owner
@@ -84,6 +87,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
     public ReplicatedConfiguration(
             String space,
             NodeConfiguration node,
+            Secret secret,
             Path directory,
             PeerServer server,
             PeerClient client,
@@ -103,6 +107,8 @@ public final class ReplicatedConfiguration implements AutoCloseable {
         this.former = new FormerDocuments(directory.resolve("former"), kept, alarm);
         this.atStart = load();
         this.current = atStart;
+        this.signer = new DocumentSigner(secret, node.clusterName(), space);
+        voter.restrictToNodes(this::isAuthentic);
         if (node.isVoter()) {
             voter.serve(server);
         }
@@ -203,10 +209,9 @@ public final class ReplicatedConfiguration implements AutoCloseable {
                             long revision = old.map(d -> d.version().revision()).orElse(0L) + 1;
                             ConfigurationVersion version =
                                     new ConfigurationVersion(attempt.epoch(), revision);
-                            return Optional.of(
-                                    text(
-                                            new Document(
-                                                    version, proposal, text, author, self, time)));
+                            Document next =
+                                    new Document(version, proposal, text, author, self, time);
+                            return Optional.of(signer.sign(text(next)));
                         });
         CompletableFuture<Optional<Document>> inForce =
                 chosen.thenApply(now -> now.map(ReplicatedConfiguration::parse))
@@ -228,6 +233,21 @@ public final class ReplicatedConfiguration implements AutoCloseable {
                         () ->
                                 current.filter(now -> now.id().equals(proposal))
                                         .ifPresent(now -> inForce.complete(Optional.of(now))));
+    }
+
+    /** An older document is refused even if it is signed, so that a witness cannot replay it. */
+    private boolean isAuthentic(String text) {
+        Document offered;
+        try {
+            offered = parse(text);
+        } catch (UncheckedIOException notADocument) {
+            return false;
+        }
+        Optional<Document> known = current;
+        return known.filter(one -> one.equals(offered)).isPresent()
+                || (signer.verify(text)
+                        && known.filter(one -> one.version().compareTo(offered.version()) >= 0)
+                                .isEmpty());
     }
 
     private void learned(String text) {

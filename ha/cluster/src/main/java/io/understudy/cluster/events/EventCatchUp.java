@@ -18,7 +18,7 @@ record EventCatchUp(EventFiles files, PeerClient client) {
 
     private static final System.Logger LOG = System.getLogger(EventCatchUp.class.getName());
     private static final PeerEndpoint<After, Page> EVENTS_AFTER =
-            PeerEndpoint.call("/events/after", After.class, Page.class);
+            PeerEndpoint.memberCall("/events/after", After.class, Page.class);
     private static final Duration LIMIT = Duration.ofSeconds(3);
     private static final int PAGE = 200;
     private static final int PAGE_BYTES = 512 * 1024;

@@ -47,11 +47,11 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
 
     /** Asks a node's guard whether everything there has stopped. */
     public static final PeerEndpoint<Void, GuardAnswer> GUARD =
-            PeerEndpoint.call("/guard", Void.class, GuardAnswer.class);
+            PeerEndpoint.memberCall("/guard", Void.class, GuardAnswer.class);
 
     /** Has a node's guard end a server process that hangs. */
     public static final PeerEndpoint<Void, GuardAnswer> FENCE =
-            PeerEndpoint.call("/guard/fence", Void.class, GuardAnswer.class);
+            PeerEndpoint.memberCall("/guard/fence", Void.class, GuardAnswer.class);
 
     private static final System.Logger LOG = System.getLogger(ProofOfDeath.class.getName());
     private static final int THREADS = 4;

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 public final class Admission {
 
     private static final PeerEndpoint<Asked, Answer> INTRODUCE =
-            PeerEndpoint.call(PeerServer.ADMISSION_PATH, Asked.class, Answer.class);
+            PeerEndpoint.memberCall(PeerServer.ADMISSION_PATH, Asked.class, Answer.class);
     private static final Duration LIMIT = Duration.ofMillis(700);
 
     /** A predecessor that just ended is still heard for as long as its silence is not noticed. */

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class Enroller implements AutoCloseable {
 
     static final PeerEndpoint<Asked, Answer> ENROL =
-            PeerEndpoint.call(PeerServer.ENROLMENT_PATH, Asked.class, Answer.class);
+            PeerEndpoint.memberCall(PeerServer.ENROLMENT_PATH, Asked.class, Answer.class);
 
     private static final System.Logger LOG = System.getLogger(Enroller.class.getName());
     private static final Duration EVERY = Duration.ofMillis(400);

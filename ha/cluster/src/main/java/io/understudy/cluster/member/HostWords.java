@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 public final class HostWords {
 
     private static final PeerEndpoint<Void, HostTraits> HOST =
-            PeerEndpoint.call("/member/host", Void.class, HostTraits.class);
+            PeerEndpoint.memberCall("/member/host", Void.class, HostTraits.class);
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
     private HostWords() {}

@@ -73,6 +73,7 @@ public final class Peering implements AutoCloseable {
     private final Suffrage suffrage;
     private final boolean replaced;
     private final Clock clock;
+    private final Secret secret;
     private final Enroller enroller;
     private final MemberDisk disk;
     private final List<ReplicatedConfiguration> documents;
@@ -101,6 +102,7 @@ public final class Peering implements AutoCloseable {
             Consumer<String> alarm)
             throws IOException {
         try {
+            this.secret = secret;
             clock = Clock.systemDefaultZone();
             server = parts.add(new PeerServer(node, secret, version));
             client = parts.add(new PeerClient(node, secret, version));
@@ -208,6 +210,7 @@ public final class Peering implements AutoCloseable {
                 new ReplicatedConfiguration(
                         space,
                         node,
+                        secret,
                         directory,
                         server,
                         client,

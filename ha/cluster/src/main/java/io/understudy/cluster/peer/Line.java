@@ -48,6 +48,10 @@ final class Line {
         threads.newThread(this::read).start();
     }
 
+    boolean isToNode() {
+        return connection.node();
+    }
+
     /** Returns whether calls may begin on it. */
     boolean isGood() {
         return !ended && !doubted;

@@ -127,6 +127,12 @@ public final class PeerClient implements AutoCloseable {
      */
     public <Q, R> CompletionStage<R> call(
             NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {
+        return exchange(peer, endpoint, body, limit).thenApply(PeerResponse::body);
+    }
+
+    /** As {@link #call}, for a caller that must know whether a node or a witness has responded. */
+    public <Q, R> CompletionStage<PeerResponse<R>> exchange(
+            NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {
         return send(peer, routes.calls(peer), peerPort, endpoint, body, limit);
     }
 
@@ -138,7 +144,7 @@ public final class PeerClient implements AutoCloseable {
      */
     public <Q, R> R ask(NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit)
             throws IOException {
-        if (endpoint.kind() == PeerEndpoint.Kind.CALL) {
+        if (endpoint.kind() != PeerEndpoint.Kind.NODE_CALL) {
             return await(call(peer, endpoint, body, limit));
         }
         try (InputStream in = await(stream(peer, endpoint.path(), body, limit))) {
@@ -174,10 +180,11 @@ public final class PeerClient implements AutoCloseable {
     /** Sends a call to another port of the peer's address, such as the guard's. */
     public <R> CompletionStage<R> callAt(
             NodeName peer, int port, PeerEndpoint<Void, R> endpoint, Duration limit) {
-        return send(peer, routes.main(peer), port, endpoint, null, limit);
+        return send(peer, routes.main(peer), port, endpoint, null, limit)
+                .thenApply(PeerResponse::body);
     }
 
-    private <R> CompletionStage<R> send(
+    private <R> CompletionStage<PeerResponse<R>> send(
             NodeName peer,
             List<String> hosts,
             int port,
@@ -198,15 +205,26 @@ public final class PeerClient implements AutoCloseable {
                                     PeerServer.MAXIMUM_BODY)));
         }
         long began = System.nanoTime();
-        CompletableFuture<byte[]> result = wanted(peer, path, limit);
+        CompletableFuture<PeerResponse<byte[]>> result = wanted(peer, path, limit);
         byHosts(
                 peer,
                 hosts,
                 result,
                 host ->
                         lines.to(peer, host, port)
-                                .thenCompose(line -> line.ask(path, bytes, began, result)));
-        return result.thenApply(answer -> parse(peer, path, answer, endpoint.response()));
+                                .thenCompose(
+                                        line ->
+                                                line.ask(path, bytes, began, result)
+                                                        .thenApply(
+                                                                answer ->
+                                                                        new PeerResponse<>(
+                                                                                answer,
+                                                                                line.isToNode()))));
+        return result.thenApply(
+                answer ->
+                        new PeerResponse<>(
+                                parse(peer, path, answer.body(), endpoint.response()),
+                                answer.fromNode()));
     }
 
     /**

@@ -17,8 +17,10 @@ public record PeerEndpoint<Q, R>(Kind kind, String path, Class<Q> request, Class
 
     /** How the messages travel, and who may send them. Only nodes have the secret for data. */
     public enum Kind {
-        /** A short request of any member, on a shared connection. */
+        /** A short request of a node, on a shared connection. */
         CALL,
+        /** A call that a witness may make too, because it needs it to vote. */
+        MEMBER_CALL,
         /** A request of a node, on its own connection. It may be slow, or carry secrets. */
         NODE_CALL,
         /** A request of a node that is answered with any number of bytes. */
@@ -31,6 +33,11 @@ public record PeerEndpoint<Q, R>(Kind kind, String path, Class<Q> request, Class
 
     public static <Q, R> PeerEndpoint<Q, R> call(String path, Class<Q> request, Class<R> response) {
         return new PeerEndpoint<>(Kind.CALL, path, request, response);
+    }
+
+    public static <Q, R> PeerEndpoint<Q, R> memberCall(
+            String path, Class<Q> request, Class<R> response) {
+        return new PeerEndpoint<>(Kind.MEMBER_CALL, path, request, response);
     }
 
     public static <Q, R> PeerEndpoint<Q, R> nodeCall(

@@ -126,8 +126,10 @@ public final class PeerServer implements AutoCloseable {
      * @throws IllegalStateException if the endpoint has a handler already
      */
     public <Q, R> void handle(PeerEndpoint<Q, R> endpoint, PeerHandler<Q, R> handler) {
-        PeerHandler<byte[], R> parsing =
-                json -> handler.handle(PeerRequest.read(endpoint, json.from(), json.body()));
+        PeerHandler<byte[], R> parsing = json -> handler.handle(PeerRequest.read(endpoint, json));
+        if (endpoint.kind() == PeerEndpoint.Kind.MEMBER_CALL) {
+            forAllMembers.add(endpoint.path());
+        }
         if (endpoint.kind() == PeerEndpoint.Kind.NODE_CALL) {
             add(
                     streams,
@@ -144,8 +146,7 @@ public final class PeerServer implements AutoCloseable {
         add(
                 streams,
                 endpoint.path(),
-                (json, out) ->
-                        handler.handle(PeerRequest.read(endpoint, json.from(), json.body()), out));
+                (json, out) -> handler.handle(PeerRequest.read(endpoint, json), out));
     }
 
     /** Hands over the channels that peers open. */
@@ -296,17 +297,20 @@ public final class PeerServer implements AutoCloseable {
     }
 
     private Frame answer(Guest guest, Call call, long number) {
-        Optional<Phrase> refusal = gate.refusal(guest.name(), guest.introduction(), call.path());
+        PeerHandler<byte[], ?> handler = handlers.get(call.path());
+        Optional<Phrase> refusal = refusal(guest, call.path(), handlers);
         if (refusal.isPresent()) {
             return guest.error(Frame.Kind.REFUSAL, number, refusal.get());
         }
-        PeerHandler<byte[], ?> handler = handlers.get(call.path());
         if (handler == null) {
             return guest.error(Frame.Kind.FAILURE, number, unknown(call.path()));
         }
         try {
             byte[] body =
-                    PeerJson.write(handler.handle(new PeerRequest<>(guest.name(), call.body())));
+                    PeerJson.write(
+                            handler.handle(
+                                    new PeerRequest<>(
+                                            guest.name(), guest.connection().node(), call.body())));
             if (body.length > MAXIMUM_BODY) {
                 throw new IllegalStateException("the answer has " + body.length + " bytes");
             }
@@ -324,6 +328,20 @@ public final class PeerServer implements AutoCloseable {
         }
     }
 
+    private Optional<Phrase> refusal(Guest guest, String path, Map<String, ?> known) {
+        boolean forNodes = known.containsKey(path) && !forAllMembers.contains(path);
+        return gate.refusal(guest.name(), guest.introduction(), path)
+                .or(
+                        () ->
+                                forNodes && !guest.connection().node()
+                                        ? Optional.of(
+                                                Phrase.of(
+                                                        "peer.caller-not-a-node",
+                                                        guest.name(),
+                                                        node.name()))
+                                        : Optional.empty());
+    }
+
     private Phrase unknown(String path) {
         return Phrase.of("peer.unknown-path", node.name(), path);
     }
@@ -331,12 +349,8 @@ public final class PeerServer implements AutoCloseable {
     /** Returns what answers to this path, or tells the caller why nothing does. */
     private <T> Optional<T> handler(
             Map<String, T> all, Guest guest, String path, AnswerWriter answers) throws IOException {
-        Optional<Phrase> refusal = gate.refusal(guest.name(), guest.introduction(), path);
         T handler = all.get(path);
-        if (refusal.isEmpty() && !guest.connection().node() && !forAllMembers.contains(path)) {
-            // Whole databases come and go this way.
-            refusal = Optional.of(Phrase.of("peer.caller-not-a-node", guest.name(), node.name()));
-        }
+        Optional<Phrase> refusal = refusal(guest, path, all);
         if (refusal.isPresent()) {
             answers.send(guest.error(Frame.Kind.REFUSAL, 0, refusal.get()));
             return Optional.empty();
@@ -381,7 +395,9 @@ public final class PeerServer implements AutoCloseable {
                 new StallWatch(scheduler, STREAM_STALL, () -> ResourceStack.closeQuietly(plain))) {
             FramedOutput out = new FramedOutput(guest.connection().out(), watch);
             try {
-                handler.handle(new PeerRequest<>(guest.name(), call.body()), out);
+                handler.handle(
+                        new PeerRequest<>(guest.name(), guest.connection().node(), call.body()),
+                        out);
                 out.end();
                 counters.answered.increment();
             } catch (Exception e) {

@@ -1,6 +1,7 @@
 package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerResponse;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.ledger.NoQuorumException;
 import io.understudy.core.node.NodeName;
@@ -169,7 +170,7 @@ public final class QuorumRegister implements AutoCloseable {
     }
 
     /** Writes to one other voter what others keep already. */
-    CompletionStage<RegisterCall.Answer> send(
+    CompletionStage<PeerResponse<RegisterCall.Answer>> send(
             NodeName voter, String key, RegisterState.Stored stored) {
         RegisterCall call =
                 new RegisterCall(
@@ -211,7 +212,7 @@ public final class QuorumRegister implements AutoCloseable {
                         threads);
     }
 
-    private CompletionStage<RegisterCall.Answer> one(
+    private CompletionStage<PeerResponse<RegisterCall.Answer>> one(
             NodeName voter,
             String operation,
             RegisterCall call,
@@ -221,7 +222,8 @@ public final class QuorumRegister implements AutoCloseable {
                     .call(operation, call);
         }
         try {
-            return CompletableFuture.supplyAsync(() -> here.apply(call), votes);
+            return CompletableFuture.supplyAsync(
+                    () -> new PeerResponse<>(here.apply(call), true), votes);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -243,7 +245,15 @@ public final class QuorumRegister implements AutoCloseable {
                                     + question
                                     + " until it has rejoined the other node."));
         }
-        Round round = new Round(question, quorum.voters(), limit, enough, threads);
+        // The answers to a write, and to a read of what is known, have no value that could be used.
+        Predicate<RegisterState.Stored> credible =
+                stored ->
+                        operation.equals("write")
+                                || (operation.equals("read")
+                                        && stored.value() == null
+                                        && stored.isTagged(call.epoch(), call.revision()))
+                                || local.isAuthentic(stored);
+        Round round = new Round(question, quorum.voters(), limit, enough, credible, threads);
         if (quorum.term() != null && !quorum.term().alone()) {
             local.suffrage().expireWhenAlone(round);
         }

@@ -8,15 +8,16 @@ final class RegisterProtocol {
     static final PeerEndpoint<RegisterCall, RegisterCall.Answer> WRITE = vote("write");
     static final PeerEndpoint<RegisterCall, RegisterCall.Answer> READ = vote("read");
     static final PeerEndpoint<RegisterBatch, RegisterBatch.Answers> BATCH =
-            PeerEndpoint.call("/{name}/batch", RegisterBatch.class, RegisterBatch.Answers.class);
+            PeerEndpoint.memberCall(
+                    "/{name}/batch", RegisterBatch.class, RegisterBatch.Answers.class);
     static final PeerEndpoint<Void, Relearning.Keys> KEYS =
-            PeerEndpoint.call("/{name}/keys", Void.class, Relearning.Keys.class);
+            PeerEndpoint.memberCall("/{name}/keys", Void.class, Relearning.Keys.class);
 
     private RegisterProtocol() {}
 
     /** Returns the endpoint for a {@link RegisterBatch.Item#operation} that is sent alone. */
     static PeerEndpoint<RegisterCall, RegisterCall.Answer> vote(String operation) {
-        return PeerEndpoint.call(
+        return PeerEndpoint.memberCall(
                 "/{name}/" + operation, RegisterCall.class, RegisterCall.Answer.class);
     }
 }

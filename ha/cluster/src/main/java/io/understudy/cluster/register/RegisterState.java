@@ -38,6 +38,13 @@ record RegisterState(
             return epoch == otherEpoch && revision == otherRevision;
         }
 
+        /** Returns whether the other one, which may be null, is newer or has the same value. */
+        boolean addsNothingTo(Stored other) {
+            return other != null
+                    && (other.isNewerThan(epoch, revision)
+                            || (value != null && value.equals(other.value)));
+        }
+
         Stored withoutValue() {
             return new Stored(epoch, revision, writer, null);
         }

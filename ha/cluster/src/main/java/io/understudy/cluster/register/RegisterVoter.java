@@ -5,7 +5,6 @@ import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerRequest;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.register.RegisterState.Stored;
-import io.understudy.core.node.NodeName;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
@@ -26,6 +25,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -57,6 +57,7 @@ public final class RegisterVoter implements AutoCloseable {
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
     private final ThreadPoolExecutor disk;
     private volatile LongSupplier note = () -> 0;
+    private volatile Optional<Predicate<String>> authentication = Optional.empty();
     private volatile boolean closed;
 
     /**
@@ -94,7 +95,8 @@ public final class RegisterVoter implements AutoCloseable {
         server.handle(
                 endpoint(RegisterProtocol.PROMISE), request -> vote(own(request), this::promise));
         server.handle(
-                endpoint(RegisterProtocol.WRITE), request -> vote(request.body(), this::write));
+                endpoint(RegisterProtocol.WRITE),
+                request -> vote(request.body(), call -> write(call, request.fromNode())));
         server.handle(endpoint(RegisterProtocol.READ), request -> vote(request.body(), this::read));
         server.handle(endpoint(RegisterProtocol.BATCH), request -> votes(request));
         server.handle(
@@ -114,27 +116,28 @@ public final class RegisterVoter implements AutoCloseable {
 
     private List<RegisterBatch.Answered> several(
             PeerRequest<?> request, List<RegisterBatch.Item> items) {
-        return items.stream().map(item -> one(request.from(), item)).toList();
+        return items.stream().map(item -> one(request, item)).toList();
     }
 
-    private RegisterBatch.Answered one(NodeName from, RegisterBatch.Item item) {
+    private RegisterBatch.Answered one(PeerRequest<?> request, RegisterBatch.Item item) {
         try {
-            boolean own = Proposer.isOf(from, item.call().proposer());
-            return new RegisterBatch.Answered(answer(item.operation(), item.call(), own), null);
+
+            return new RegisterBatch.Answered(answer(item.operation(), item.call(), request), null);
         } catch (RuntimeException e) {
             return new RegisterBatch.Answered(null, String.valueOf(e.getMessage()));
         }
     }
 
-    private RegisterCall.Answer answer(String operation, RegisterCall call, boolean own) {
+    private RegisterCall.Answer answer(
+            String operation, RegisterCall call, PeerRequest<?> request) {
         return switch (operation) {
             case "promise" -> {
-                if (!own) {
+                if (!Proposer.isOf(request.from(), call.proposer())) {
                     throw new NoVoteException(NOT_OWN);
                 }
                 yield promise(call);
             }
-            case "write" -> write(call);
+            case "write" -> write(call, request.fromNode());
             case "read" -> read(call);
             default -> throw new NoVoteException("Nothing is known of '" + operation + "'.");
         };
@@ -153,6 +156,21 @@ public final class RegisterVoter implements AutoCloseable {
     /** Adds a number of the owner's to every answer, e.g. how far its event log reaches. */
     public void noting(LongSupplier number) {
         this.note = number;
+    }
+
+    /**
+     * Lets only nodes change these registers. Call it before {@link #serve}.
+     *
+     * @param authentic whether a value that only a witness reports is known to come from a node
+     */
+    public void restrictToNodes(Predicate<String> authentic) {
+        authentication = Optional.of(authentic);
+    }
+
+    boolean isAuthentic(Stored stored) {
+        return authentication
+                .map(authentic -> stored.value() != null && authentic.test(stored.value()))
+                .orElse(true);
     }
 
     <Q, R> PeerEndpoint<Q, R> endpoint(PeerEndpoint<Q, R> declared) {
@@ -181,11 +199,18 @@ public final class RegisterVoter implements AutoCloseable {
     }
 
     RegisterCall.Answer write(RegisterCall call) {
+        return write(call, true);
+    }
+
+    private RegisterCall.Answer write(RegisterCall call, boolean fromNode) {
         try (Slot slot = slot(call.key()).locked()) {
             RegisterState old = slot.state(call);
             Stored stored = old.stored();
             Stored offered =
                     new Stored(call.epoch(), call.revision(), call.proposer(), call.value());
+            if (!fromNode && authentication.isPresent() && !offered.addsNothingTo(stored)) {
+                throw new NoVoteException("Only a node may change " + space + ".");
+            }
             boolean older = stored != null && stored.isNewerThan(call.epoch(), call.revision());
             boolean other =
                     stored != null

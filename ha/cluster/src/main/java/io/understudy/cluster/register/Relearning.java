@@ -2,6 +2,7 @@ package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerException;
+import io.understudy.cluster.peer.PeerResponse;
 import io.understudy.core.node.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,15 +69,24 @@ public final class Relearning {
         for (String key : keys) {
             RegisterCall call = new RegisterCall(key, -1, -1, null, null);
             all.add(
-                    client.call(peer, voter.endpoint(RegisterProtocol.READ), call, limit)
+                    client.exchange(peer, voter.endpoint(RegisterProtocol.READ), call, limit)
                             .thenApply(
                                     answer -> {
-                                        voter.adopt(key, answer.state());
+                                        voter.adopt(key, credible(voter, answer));
                                         return 1;
                                     })
                             .toCompletableFuture());
         }
         return sum(all);
+    }
+
+    /** A witness's promise always counts; its value only if it comes from a node. */
+    private static RegisterState credible(
+            RegisterVoter voter, PeerResponse<RegisterCall.Answer> answer) {
+        RegisterState state = answer.body().state();
+        return answer.fromNode() || state.stored() == null || voter.isAuthentic(state.stored())
+                ? state
+                : new RegisterState(state.promised(), state.promisedTo(), null);
     }
 
     private static CompletionStage<Integer> sum(List<CompletableFuture<Integer>> all) {

@@ -1,6 +1,8 @@
 package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.PeerException;
+import io.understudy.cluster.peer.PeerResponse;
+import io.understudy.cluster.register.RegisterState.Stored;
 import io.understudy.core.ledger.NoQuorumException;
 import io.understudy.core.node.NodeName;
 import java.time.Duration;
@@ -21,8 +23,9 @@ final class Round {
     private final List<NodeName> voters;
     private final Duration limit;
     private final Predicate<Answers> enough;
+    private final Predicate<Stored> credible;
     private final Executor threads;
-    private final Map<NodeName, RegisterCall.Answer> answers = new TreeMap<>();
+    private final Map<NodeName, PeerResponse<RegisterCall.Answer>> answers = new TreeMap<>();
     private final Map<NodeName, String> failures = new TreeMap<>();
     private final CompletableFuture<Answers> result = new CompletableFuture<>();
     private boolean over;
@@ -30,6 +33,7 @@ final class Round {
     /**
      * @param question for messages
      * @param enough whether the answers so far settle it
+     * @param credible whether a witness's value counts although no node has answered with it
      * @param threads where the result completes
      */
     Round(
@@ -37,7 +41,9 @@ final class Round {
             List<NodeName> voters,
             Duration limit,
             Predicate<Answers> enough,
+            Predicate<Stored> credible,
             Executor threads) {
+        this.credible = credible;
         this.question = question;
         this.voters = voters;
         this.limit = limit;
@@ -52,18 +58,19 @@ final class Round {
         return result;
     }
 
-    synchronized void take(NodeName voter, RegisterCall.Answer answer, Throwable error) {
+    synchronized void take(
+            NodeName voter, PeerResponse<RegisterCall.Answer> answer, Throwable error) {
         if (over) {
             return;
         }
-        if (error == null && answer != null) {
+        if (error == null && answer.body() != null) {
             answers.put(voter, answer);
         } else {
             failures.put(voter, reason(error));
         }
         boolean all = answers.size() + failures.size() == voters.size();
         boolean hopeless = voters.size() - failures.size() < majority();
-        if (all || hopeless || enough.test(new Answers(answers, majority()))) {
+        if (all || hopeless || enough.test(counted())) {
             end();
         }
     }
@@ -79,13 +86,43 @@ final class Round {
         }
     }
 
+    /** Leaves out a witness whose value would prevail without any node vouching for it. */
+    private Answers counted() {
+        Map<NodeName, RegisterCall.Answer> counted = new TreeMap<>();
+        answers.forEach(
+                (voter, answer) -> {
+                    if (answer.fromNode()) {
+                        counted.put(voter, answer.body());
+                    }
+                });
+        Stored ofNodes = new Answers(counted, majority()).newest();
+        answers.forEach(
+                (voter, answer) -> {
+                    Stored stored = answer.body().state().stored();
+                    if (!answer.fromNode()
+                            && (stored == null
+                                    || stored.addsNothingTo(ofNodes)
+                                    || credible.test(stored))) {
+                        counted.put(voter, answer.body());
+                    }
+                });
+        return new Answers(Map.copyOf(counted), majority());
+    }
+
     private int majority() {
         return voters.size() / 2 + 1;
     }
 
     private void end() {
         over = true;
-        Answers collected = new Answers(Map.copyOf(answers), majority());
+        Answers collected = counted();
+        answers.keySet().stream()
+                .filter(voter -> !collected.byVoter().containsKey(voter))
+                .forEach(
+                        voter ->
+                                failures.put(
+                                        voter,
+                                        "its value is not signed by a node; start the other node"));
         String why = failures.toString();
         Runnable complete =
                 () -> {

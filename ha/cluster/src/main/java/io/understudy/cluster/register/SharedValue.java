@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 public final class SharedValue implements AutoCloseable {
 
     private static final PeerEndpoint<Chosen, Void> CHOSEN =
-            PeerEndpoint.call("/{name}/chosen", Chosen.class, Void.class);
+            PeerEndpoint.memberCall("/{name}/chosen", Chosen.class, Void.class);
     private static final System.Logger LOG = System.getLogger(SharedValue.class.getName());
     private static final int OPEN_LOOKS = 2;
     private static final int CALM = 5;

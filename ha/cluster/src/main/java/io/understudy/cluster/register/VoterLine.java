@@ -1,6 +1,7 @@
 package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.PeerClient;
+import io.understudy.cluster.peer.PeerResponse;
 import io.understudy.core.node.NodeName;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,7 +43,9 @@ final class VoterLine {
     private boolean reading;
 
     private record Waiting(
-            RegisterBatch.Item item, long since, CompletableFuture<RegisterCall.Answer> answer) {}
+            RegisterBatch.Item item,
+            long since,
+            CompletableFuture<PeerResponse<RegisterCall.Answer>> answer) {}
 
     /**
      * @param space the group of registers, such as {@code ledger}
@@ -56,8 +59,8 @@ final class VoterLine {
     }
 
     /** Asks the voter. */
-    CompletionStage<RegisterCall.Answer> call(String operation, RegisterCall call) {
-        CompletableFuture<RegisterCall.Answer> answer = new CompletableFuture<>();
+    CompletionStage<PeerResponse<RegisterCall.Answer>> call(String operation, RegisterCall call) {
+        CompletableFuture<PeerResponse<RegisterCall.Answer>> answer = new CompletableFuture<>();
         synchronized (this) {
             Deque<Waiting> line = operation.equals("read") ? reads : waiting;
             if (line.size() >= WAITING) {
@@ -108,7 +111,7 @@ final class VoterLine {
     }
 
     private void alone(Waiting one, boolean read) {
-        client.call(
+        client.exchange(
                         voter,
                         RegisterProtocol.vote(one.item().operation()).named(space),
                         one.item().call(),
@@ -126,7 +129,7 @@ final class VoterLine {
 
     private void send(List<Waiting> together, boolean read) {
         RegisterBatch batch = new RegisterBatch(together.stream().map(Waiting::item).toList());
-        client.call(voter, RegisterProtocol.BATCH.named(space), batch, limit)
+        client.exchange(voter, RegisterProtocol.BATCH.named(space), batch, limit)
                 .whenComplete(
                         (answers, error) -> {
                             done(read);
@@ -137,10 +140,11 @@ final class VoterLine {
     }
 
     private static void settle(
-            CompletableFuture<RegisterCall.Answer> call,
-            RegisterBatch.Answers answers,
+            CompletableFuture<PeerResponse<RegisterCall.Answer>> call,
+            PeerResponse<RegisterBatch.Answers> response,
             int index,
             Throwable error) {
+        RegisterBatch.Answers answers = error == null ? response.body() : null;
         if (error != null) {
             call.completeExceptionally(error);
         } else if (answers == null || index >= answers.items().size()) {
@@ -149,7 +153,8 @@ final class VoterLine {
             call.completeExceptionally(
                     new IllegalStateException(answers.items().get(index).problem()));
         } else {
-            call.complete(answers.items().get(index).answer());
+            call.complete(
+                    new PeerResponse<>(answers.items().get(index).answer(), response.fromNode()));
         }
     }
 

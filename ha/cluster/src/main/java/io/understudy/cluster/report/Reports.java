@@ -34,7 +34,7 @@ public final class Reports implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Reports.class.getName());
     private static final PeerEndpoint<Void, Published> REPORT =
-            PeerEndpoint.call("/report", Void.class, Published.class);
+            PeerEndpoint.memberCall("/report", Void.class, Published.class);
     private static final Duration LIMIT = Duration.ofSeconds(1);
     private static final long RETRY_MILLIS = 250;
 

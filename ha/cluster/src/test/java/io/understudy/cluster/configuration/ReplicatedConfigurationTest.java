@@ -195,6 +195,7 @@ class ReplicatedConfigurationTest {
                     new ReplicatedConfiguration(
                             ReplicatedConfiguration.SPACE,
                             node,
+                            SECRET,
                             directory.resolve(node.name().value()),
                             server,
                             client,

@@ -149,6 +149,7 @@ class HoldsTest {
                     new ReplicatedConfiguration(
                             "holds",
                             node,
+                            SECRET,
                             directory.resolve(node.name().value()),
                             server,
                             client,

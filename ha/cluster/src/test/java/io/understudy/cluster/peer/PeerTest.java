@@ -447,7 +447,8 @@ class PeerTest {
         client = new PeerClient(nodes.node(ALPHA), atAlpha, "");
         try (PeerServer beta = server;
                 PeerClient alpha = client) {
-            beta.handle(PeerEndpoint.call("/nothing", Void.class, Object.class), request -> null);
+            beta.handle(
+                    PeerEndpoint.memberCall("/nothing", Void.class, Object.class), request -> null);
             beta.handleStream(
                     PeerEndpoint.stream("/data", Void.class),
                     (request, out) -> out.write("data".getBytes(US_ASCII)));
