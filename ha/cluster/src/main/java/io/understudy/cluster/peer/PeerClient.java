@@ -10,6 +10,7 @@ import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -304,7 +305,7 @@ public final class PeerClient implements AutoCloseable {
     /** A stream has a connection of its own: what is large must not hold up what is urgent. */
     private InputStream stream(
             NodeName peer, String host, Call call, Duration limit, CompletableFuture<?> wanted) {
-        Connection connection = dialling.open(peer, host, peerPort);
+        Connection connection = openWithRetry(peer, host, wanted);
         wanted.whenComplete(
                 (stream, error) -> {
                     if (error != null) {
@@ -315,6 +316,22 @@ public final class PeerClient implements AutoCloseable {
         begin(peer, connection, Frame.Kind.STREAM, call);
         return new FramedInput(
                 connection, Phrase.of("peer.path-of", call.path(), peer), limit, timer);
+    }
+
+    /**
+     * One lost packet uses up the time for connecting, and an operator's command has no next round.
+     */
+    private Connection openWithRetry(NodeName peer, String host, CompletableFuture<?> wanted) {
+        try {
+            return dialling.open(peer, host, peerPort);
+        } catch (PeerException e) {
+            if (wanted.isDone()
+                    || !(e.getCause() instanceof SocketTimeoutException)
+                    || routes.streams(peer).size() > 1) {
+                throw e;
+            }
+            return dialling.open(peer, host, peerPort);
+        }
     }
 
     /** Closes the connection to a member that is no node: data is for those only. */
