@@ -220,4 +220,9 @@ public final class DurableFile {
             throw new IOException(result.lastLine());
         }
     }
+
+    /** Returns whether a file exists and is not empty, as a storage fault can leave it. */
+    public static boolean hasContent(Path file) throws IOException {
+        return Files.exists(file) && Files.size(file) > 0;
+    }
 }
