@@ -3,6 +3,8 @@ package io.understudy.core.simulation;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
+import io.understudy.core.ledger.LedgerEntry;
+import io.understudy.core.peer.Contact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ final class Copy {
     final SimNode node;
     final List<Long> log = new ArrayList<>();
     boolean exists;
+    boolean setBack;
     DatabaseRole role = DatabaseRole.STOPPED;
     ReplicationMode mode = ReplicationMode.ASYNCHRONOUS;
     Epoch epoch = Epoch.NONE;
@@ -67,6 +70,30 @@ final class Copy {
         while (log.size() > size) {
             content.remove(log.remove(log.size() - 1));
         }
+    }
+
+    /** Saves the host's disk; the result puts it back, while the host is off. */
+    Runnable snapshot() {
+        List<Long> saved = List.copyOf(log);
+        Epoch obeyed = epoch;
+        Optional<Epoch> led = primaryIn;
+        Epoch promised = node.promised;
+        Optional<LedgerEntry> entry = node.entry;
+        return () -> {
+            truncateTo(0);
+            saved.forEach(this::append);
+            epoch = obeyed;
+            primaryIn = led;
+            node.promised = promised;
+            node.entry = entry;
+            setBack = true;
+        };
+    }
+
+    /** What a comparison of histories with a reachable peer finds. */
+    boolean isBehindPeer() {
+        Copy other = node.peerNode().copy;
+        return setBack && node.contact == Contact.HEARD && !content.containsAll(other.content);
     }
 
     /** A client's write: acknowledged at once, or when the standby has it. */

@@ -148,7 +148,10 @@ final class SimulatedLane {
             return Optional.empty();
         }
         boolean missing = !copy.exists && !create;
-        boolean fails = node.diskHangs() || node.sim.databaseFails(node);
+        boolean fails =
+                node.diskHangs()
+                        || node.sim.databaseFails(node)
+                        || (node.sim.comparesHistories && copy.isBehindPeer());
         if (missing || e.epoch().isBefore(copy.epoch) || fails) {
             return Optional.of(StepOutcome.FAILED);
         }
@@ -305,6 +308,7 @@ final class SimulatedLane {
                     copy.role = DatabaseRole.STANDBY;
                     copy.mode = ReplicationMode.ASYNCHRONOUS;
                     copy.attached = true;
+                    copy.setBack = false;
                     return Optional.of(StepOutcome.DONE);
                 });
     }

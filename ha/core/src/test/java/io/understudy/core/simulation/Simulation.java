@@ -95,6 +95,7 @@ public final class Simulation {
     private long nextWrite;
     private int requests;
     boolean databaseFailing;
+    boolean comparesHistories = true;
 
     /** Prepares a run. */
     public Simulation(long seed, Mutant mutant, boolean tells) {

@@ -77,7 +77,7 @@ public final class InstanceParts implements AutoCloseable {
     private volatile Settings settings;
     private volatile Optional<Member> partner;
     private final Map<String, Replica> engines = new LinkedHashMap<>();
-    private final InstanceHistory history = new InstanceHistory(engines);
+    private final InstanceHistory history = new InstanceHistory(engines, this::files);
     private volatile Map<String, Phrase> peerFaults = Map.of();
     private final HungPrimaries hung = new HungPrimaries();
     private final ServiceRunner services;

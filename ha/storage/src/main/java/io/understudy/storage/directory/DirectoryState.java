@@ -47,6 +47,11 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
         return directory.resolve("standby");
     }
 
+    /** See {@link DirectoryHistory}. */
+    Path rounds() {
+        return directory.resolve("rounds");
+    }
+
     Path nextIndex() {
         return directory.resolve("index.new");
     }
@@ -93,10 +98,14 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
         Files.setAttribute(marker(), "posix:owner", Files.getOwner(directory), NOFOLLOW_LINKS);
         Files.setAttribute(marker(), "posix:permissions", PRIVATE, NOFOLLOW_LINKS);
         boolean markedByHand = !Files.isDirectory(root.resolve(STAGING), NOFOLLOW_LINKS);
-        if (markedByHand || !Files.exists(originFile())) {
+        if (markedByHand || !DurableFile.hasContent(originFile())) {
             renewOrigin();
             DurableFile.makeDirectories(root.resolve(STAGING));
         }
+        return origin();
+    }
+
+    String origin() throws IOException {
         return Files.readString(originFile(), US_ASCII);
     }
 
@@ -115,6 +124,7 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     }
 
     void setOrigin(String origin) throws IOException {
+        Files.deleteIfExists(rounds());
         DurableFile.replace(originFile(), origin.getBytes(US_ASCII));
     }
 

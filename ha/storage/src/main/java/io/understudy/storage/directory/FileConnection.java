@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** The connection between the two nodes for one directory, used by one thread on each side. */
@@ -59,6 +61,14 @@ final class FileConnection implements Closeable {
         APPEND
     }
 
+    private static final Set<Message> CHANGES =
+            EnumSet.of(
+                    Message.ENTRY,
+                    Message.FILE,
+                    Message.APPEND,
+                    Message.ATTRIBUTES,
+                    Message.DELETE,
+                    Message.SKIP);
     private static final Message[] MESSAGES = Message.values();
 
     private final DataInputStream in;
@@ -69,6 +79,7 @@ final class FileConnection implements Closeable {
     private volatile long lastProgress;
     private volatile boolean closed;
     private boolean extended;
+    private long changesSent;
 
     /**
      * @param closer ends the connection, and any read or write that blocks on it
@@ -187,6 +198,7 @@ final class FileConnection implements Closeable {
 
     /** Buffers a message; its arguments follow through {@link #out}. */
     void write(Message message) throws IOException {
+        changesSent += CHANGES.contains(message) ? 1 : 0;
         out.writeByte(message.ordinal());
     }
 
@@ -201,6 +213,10 @@ final class FileConnection implements Closeable {
     void write(Message message, String text) throws IOException {
         write(message);
         out.writeUTF(text);
+    }
+
+    long changesSent() {
+        return changesSent;
     }
 
     /** Sends a message at once. */

@@ -77,9 +77,9 @@ final class FileReceiver {
         ReceiveRound round =
                 new ReceiveRound(directory.state(), incoming, context.wall(), writeLock);
         if (full) {
-            round.sendListing(handshake.origin(), exclusions.get());
+            round.sendListing(epoch, handshake.origin(), exclusions.get());
         }
-        Optional<AttributeStore.Failure> failure = round.receive(full, context.setAside());
+        Optional<AttributeStore.Failure> failure = round.receive(epoch, full, context.setAside());
         // Only a full round, with which every connection begins, shows that all is well.
         if (full || failure.isPresent()) {
             problem = failure.map(AttributeStore.Failure::reason);

@@ -183,7 +183,7 @@ final class FileSender implements Runnable {
                                     context.wall(),
                                     exclusions,
                                     isRequested())
-                            .run(full, lacking);
+                            .run(epoch, full, lacking);
             long ended = context.nanos().getAsLong();
             if (full) {
                 fullDue = ended + FULL_ROUND_EVERY.toNanos();

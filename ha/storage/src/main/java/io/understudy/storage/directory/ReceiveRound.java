@@ -45,7 +45,7 @@ final class ReceiveRound {
     }
 
     /** Sends this tree's entries, with which a full round begins. */
-    void sendListing(String senderOrigin, Exclusions exclusions) throws IOException {
+    void sendListing(long epoch, String senderOrigin, Exclusions exclusions) throws IOException {
         boolean sameOrigin = state.open().equals(senderOrigin);
         StagingArea.clear(tree);
         RemovedFiles.expire(tree, wall.instant(), connection);
@@ -53,6 +53,8 @@ final class ReceiveRound {
         if (!sameOrigin) {
             state.setOrigin(senderOrigin);
         }
+        // Before the marker, or the rounds that this node has sent would count as received.
+        new DirectoryHistory(state).count(epoch, 0);
         if (!Files.exists(state.standbyMarker())) {
             DurableFile.replace(state.standbyMarker(), new byte[0]);
         }
@@ -66,7 +68,7 @@ final class ReceiveRound {
      * @param setAside is told the directory if anything was set aside, also if the round fails
      * @return the first entry that lacks an attribute
      */
-    Optional<AttributeStore.Failure> receive(boolean full, Consumer<String> setAside)
+    Optional<AttributeStore.Failure> receive(long epoch, boolean full, Consumer<String> setAside)
             throws IOException {
         Message first = connection.read();
         if (first == Message.END && !full) {
@@ -87,6 +89,7 @@ final class ReceiveRound {
             applyBatch(staging, received, updater);
             updater.finish();
             Files.delete(state.received());
+            new DirectoryHistory(state).count(epoch, first == Message.END ? 0 : 1);
             return tree.firstAttributeFailure();
         } finally {
             removed.setAsideDirectory().ifPresent(setAside);

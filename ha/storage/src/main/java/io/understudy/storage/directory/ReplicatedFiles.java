@@ -5,6 +5,7 @@ import io.understudy.core.files.DirectoryFacts;
 import io.understudy.core.lease.Epoch;
 import io.understudy.storage.directory.FileConnection.Message;
 import io.understudy.storage.replica.Contents;
+import io.understudy.storage.replica.CopyHistory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The replicated directories of one instance on this node. Thread-safe. */
 public final class ReplicatedFiles {
@@ -160,6 +162,15 @@ public final class ReplicatedFiles {
      */
     public void requestRebuild() {
         directories.forEach(ReplicatedDirectory::requestRebuild);
+    }
+
+    /** Returns the history of each directory by its path. */
+    public Map<String, CopyHistory> histories() {
+        return directories.stream()
+                .collect(
+                        Collectors.toMap(
+                                ReplicatedDirectory::path,
+                                one -> new DirectoryHistory(one.state())));
     }
 
     public List<DirectoryFacts> facts() {

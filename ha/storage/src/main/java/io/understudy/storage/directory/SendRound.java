@@ -80,7 +80,7 @@ final class SendRound {
      * @param full whether to compare with the standby's tree instead of the previous round
      * @param lacking the previous round's {@link Result#lacking}, whose attributes are sent again
      */
-    Result run(boolean full, Optional<String> lacking) throws IOException {
+    Result run(long epoch, boolean full, Optional<String> lacking) throws IOException {
         retry = lacking;
         connection.beginRound(full, exclusions);
         if (full) {
@@ -92,9 +92,13 @@ final class SendRound {
                 IndexReader own = new IndexReader(state.index());
                 IndexReader standby = new IndexReader(full ? state.scratch() : state.index());
                 IndexWriter next = new IndexWriter(state.nextIndex())) {
+            long sentBefore = connection.changesSent();
             long entries = sendChanges(own, standby, next);
             // A tree that was unmounted during the walk looks empty.
             state.requireMarker();
+            if (connection.changesSent() > sentBefore) {
+                new DirectoryHistory(state).count(epoch, 1);
+            }
             connection.send(Message.END);
             Optional<String> stillLacking = connection.awaitConfirmation();
             if (indexChanged) {
