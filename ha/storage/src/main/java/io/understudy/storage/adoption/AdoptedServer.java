@@ -73,7 +73,7 @@ public final class AdoptedServer {
         Path saved = place.root().resolve(LAYOUT);
         try {
             layout =
-                    Files.exists(saved)
+                    DurableFile.hasContent(saved)
                             ? ServerLayout.load(saved)
                             : ServerLayout.detect(place.database(), kind);
         } catch (IOException e) {

@@ -57,7 +57,7 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
     /** Returns the one in {@code root}, for listing and marking copies. */
     static CopyDirectory in(Path root) throws IOException {
         Path link = root.resolve(LINK);
-        return Files.exists(link)
+        return DurableFile.hasContent(link)
                 ? new CopyDirectory(root, Path.of(Files.readString(link)), Optional.empty())
                 : new CopyDirectory(root, Optional.empty());
     }
@@ -157,7 +157,7 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
     /** Makes the directory and lets the databases' account reach it. */
     public void prepare() throws IOException {
         Files.createDirectories(settings());
-        if (isAdopted() && !Files.exists(root.resolve(LINK))) {
+        if (isAdopted() && !DurableFile.hasContent(root.resolve(LINK))) {
             DurableFile.replace(
                     root.resolve(LINK), data.toString().getBytes(StandardCharsets.UTF_8));
         }

@@ -34,7 +34,7 @@ public abstract class BinaryLog implements ChangeLog {
 
     /** Returns the number of the oldest file that {@link #hold} keeps. */
     static long heldFile(DatabasePlace place) throws IOException {
-        return Files.exists(holdFile(place))
+        return DurableFile.hasContent(holdFile(place))
                 ? Long.parseLong(Files.readString(holdFile(place)))
                 : Long.MAX_VALUE;
     }

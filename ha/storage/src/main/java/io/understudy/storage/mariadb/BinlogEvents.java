@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
 
 /** Reads the events of a binary log one at a time, in constant memory. */
 public final class BinlogEvents {
@@ -168,5 +171,38 @@ public final class BinlogEvents {
         out.write(head.array());
         Streams.copy(in, rest, out);
         rest = 0;
+    }
+
+    long size() {
+        return Integer.toUnsignedLong(head.getInt(9));
+    }
+
+    /**
+     * Copies a rows event, and returns whether it was the last of its statement.
+     *
+     * @param endStatement whether to mark it as the last
+     */
+    boolean copyRowsTo(OutputStream out, boolean endStatement) throws IOException {
+        // The table's ID, and the first byte of the flags.
+        byte[] start = in.readNBytes(7);
+        boolean last = (start[6] & 1) != 0;
+        CRC32 original = new CRC32();
+        original.update(head.array());
+        original.update(start);
+        start[6] |= (byte) (endStatement ? 1 : 0);
+        CheckedOutputStream changed = new CheckedOutputStream(out, new CRC32());
+        changed.write(head.array());
+        changed.write(start);
+        Streams.copy(
+                new CheckedInputStream(in, original), rest - start.length - Integer.BYTES, changed);
+        rest = 0;
+        // With binlog_checksum = NONE, these bytes belong to a row.
+        ByteBuffer end =
+                ByteBuffer.wrap(in.readNBytes(Integer.BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+        if (end.getInt(0) == (int) original.getValue()) {
+            end.putInt(0, (int) changed.getChecksum().getValue());
+        }
+        out.write(end.array());
+        return last;
     }
 }

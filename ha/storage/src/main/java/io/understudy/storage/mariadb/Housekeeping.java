@@ -97,7 +97,8 @@ final class Housekeeping {
         try {
             // A site that had a binary log before keeps its own retention, which the server
             // applies.
-            boolean sitesLogs = replica.server().options().hasBinlog();
+            boolean sitesLogs =
+                    replica.server().options().hasBinlog(replica.place().database().engine());
             Optional<Phrase> space = lowSpace.observe(sitesLogs ? lackOfSpace() : Optional.empty());
             warning = pendingUpgrade().or(() -> space);
             if (!sitesLogs) {

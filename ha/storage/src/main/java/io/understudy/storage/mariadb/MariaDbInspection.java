@@ -2,6 +2,7 @@ package io.understudy.storage.mariadb;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.os.process.CommandResult;
+import io.understudy.storage.adoption.AppArmorCheck;
 import io.understudy.storage.adoption.Inspection;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
@@ -72,6 +73,7 @@ public final class MariaDbInspection {
             throws IOException, InterruptedException {
         MariaDbInspection inspection = new MariaDbInspection(found, "mariadb");
         inspection.checkPrograms();
+        AppArmorCheck.run(found, "mariadbd");
         found.reserve(MariaDbSettings.BINLOG_BUDGET);
         if (found.isSource()) {
             inspection.checkSource(database.port(), "SHOW ALL SLAVES STATUS");
@@ -115,9 +117,7 @@ public final class MariaDbInspection {
         }
         found.problemWith("adopt.options", unsupported);
         found.problemWith("adopt.outside-files", filesOutside());
-        if (options.hasBinlog()) {
-            found.warning("heard.check-own-binlog");
-        }
+
         try (Stream<Path> files = Files.walk(found.layout().data(), 2)) {
             found.problemWith(
                     "adopt.links",
@@ -152,10 +152,13 @@ public final class MariaDbInspection {
      */
     public void checkSource(int port, String replicas) throws IOException, InterruptedException {
         checkFiles();
-        String[] server = query("SELECT @@datadir, @@port").get(0).split("\t");
+        String[] server = query("SELECT @@datadir, @@port, @@log_bin").get(0).split("\t");
         if (!Files.isSameFile(Path.of(server[0]), found.layout().data())
                 || !List.of("0", Integer.toString(port)).contains(server[1])) {
             throw new PhrasedIOException("adopt.other-server", server[1], server[0]);
+        }
+        if (server[2].equals("1")) {
+            found.warning("heard.check-own-binlog");
         }
         if (!query(replicas).isEmpty()) {
             found.problem("adopt.replicated", replicas);

@@ -86,6 +86,7 @@ public final class MariaDbRestore extends RestoredCopy {
         try (OutputStream out =
                 new BufferedOutputStream(
                         Files.newOutputStream(events, StandardOpenOption.APPEND))) {
+            StatementSplitter statements = new StatementSplitter();
             boolean wanted = false;
             while (!reached && read.next()) {
                 if (read.beginsTransaction()) {
@@ -97,7 +98,7 @@ public final class MariaDbRestore extends RestoredCopy {
                                             .isPresent();
                 }
                 if (!reached && (wanted || read.type() == BinlogEvents.FORMAT)) {
-                    read.copyTo(out);
+                    statements.copy(read, out);
                 }
             }
         }

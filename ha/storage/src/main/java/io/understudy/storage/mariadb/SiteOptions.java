@@ -1,5 +1,6 @@
 package io.understudy.storage.mariadb;
 
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.adoption.ServerLayout;
 import io.understudy.text.PhrasedIOException;
@@ -55,8 +56,10 @@ public record SiteOptions(
     }
 
     /** Returns whether the site's server wrote a binary log before its adoption. */
-    boolean hasBinlog() {
-        return get("log_bin").isPresent() && !isOn("skip_log_bin") && !isOn("disable_log_bin");
+    boolean hasBinlog(DatabaseConfiguration.Engine engine) {
+        return (engine == DatabaseConfiguration.Engine.MYSQL || get("log_bin").isPresent())
+                && !isOn("skip_log_bin")
+                && !isOn("disable_log_bin");
     }
 
     private static final class Reader {

@@ -4,6 +4,7 @@ import io.understudy.core.config.database.Adoption;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.os.process.ProgramSearch;
 import io.understudy.storage.ReplicatingEngine;
+import io.understudy.storage.adoption.AppArmorCheck;
 import io.understudy.storage.adoption.Inspection;
 import io.understudy.storage.adoption.ServerLayout;
 import io.understudy.storage.mariadb.MariaDbInspection;
@@ -70,6 +71,7 @@ public final class MySqlEngine implements ReplicatingEngine {
             throw new PhrasedIOException("adopt.version", said, "MySQL 8.4");
         }
         found.version(version.group().substring("Ver ".length()), version.group(1));
+        AppArmorCheck.run(found, "mysqld");
         found.reserve(MariaDbSettings.BINLOG_BUDGET);
         if (found.isSource()) {
             MariaDbInspection server = new MariaDbInspection(found, "mysql");

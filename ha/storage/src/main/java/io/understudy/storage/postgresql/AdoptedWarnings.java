@@ -37,6 +37,20 @@ final class AdoptedWarnings {
 
     private AdoptedWarnings() {}
 
+    /**
+     * Warns, also on a standby, if this host's library sorts text by another version than the
+     * indexes.
+     */
+    static Optional<Phrase> collation(DatabasePlace place, Connection connection)
+            throws SQLException {
+        return connection.getMetaData().getDatabaseMajorVersion() < 15
+                ? Optional.empty()
+                : Queries.text(
+                                connection,
+                                "SELECT string_agg(datname, ', ') FROM pg_database WHERE datallowconn AND datcollversion <> pg_database_collation_actual_version(oid)")
+                        .map(names -> Phrase.of("adopt.collation-changed", place, names));
+    }
+
     /** Returns the most important warning. */
     static Optional<Phrase> find(DatabasePlace place, Connection connection) throws SQLException {
         List<Map.Entry<String, String>> checks =
@@ -55,6 +69,6 @@ final class AdoptedWarnings {
                 return Optional.of(Phrase.of(check.getKey(), place, found.get()));
             }
         }
-        return Optional.empty();
+        return collation(place, connection);
     }
 }

@@ -1,5 +1,7 @@
 package io.understudy.storage.postgresql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.data.Retention;
@@ -11,6 +13,7 @@ import io.understudy.storage.replica.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -61,7 +64,12 @@ record PostgresBaseBackups(
             if (adoption.isPresent()) {
                 adoption.get().configuration().send(out);
             }
-            writer(out).writeAlone(connection);
+            List<String> damaged = writer(out).writeAlone(connection).confirm(own);
+            if (damaged.isEmpty()) {
+                Files.deleteIfExists(finding());
+            } else {
+                live.replace(finding(), String.join(", ", damaged).getBytes(UTF_8), "rw-------");
+            }
         } catch (IOException | SQLException e) {
             throw new DatabaseException("storage.not-copied", place, e);
         }
@@ -79,6 +87,17 @@ record PostgresBaseBackups(
     @Override
     public Optional<ChangeLog> changeLog() {
         return Optional.of(new WriteAheadLog(place, live.data(), own));
+    }
+
+    @Override
+    public Optional<String> damage() throws IOException {
+        return Files.exists(finding())
+                ? Optional.of(Files.readString(finding()))
+                : Optional.empty();
+    }
+
+    private Path finding() {
+        return live.data().resolve(PageChecksums.FINDING_FILE);
     }
 
     private SeedWriter writer(OutputStream out) {

@@ -86,7 +86,11 @@ public record PostgresBinaries(Path directory) {
             if (!isComplete(directory)) {
                 unpackOnce(cache, directory, jars);
             }
-            return new PostgresBinaries(directory);
+            PostgresBinaries binaries = new PostgresBinaries(directory);
+            if (!Files.isExecutable(binaries.postgres())) {
+                throw new DatabaseException("storage.noexec", cache);
+            }
+            return binaries;
         } catch (IOException e) {
             throw new DatabaseException("storage.cannot-unpack", cache, e);
         }

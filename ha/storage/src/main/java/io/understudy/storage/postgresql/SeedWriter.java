@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
@@ -68,6 +69,7 @@ final class SeedWriter {
                     "postmaster.pid",
                     "postmaster.opts",
                     PrimaryMarker.FILE,
+                    PageChecksums.FINDING_FILE,
                     "standby.signal",
                     "recovery.signal",
                     "backup_label",
@@ -80,6 +82,7 @@ final class SeedWriter {
     private final DataOutputStream out;
     private final byte[] buffer = new byte[CHUNK];
     private long files;
+    private Optional<PageChecksums> pages = Optional.empty();
 
     /**
      * @param wanted whether somebody still reads; a reader that asked again reads the new stream
@@ -99,13 +102,14 @@ final class SeedWriter {
     }
 
     /** Writes a copy with the log that makes it whole by itself; likewise. */
-    void writeAlone(Connection connection) throws SQLException, IOException {
+    PageChecksums writeAlone(Connection connection) throws SQLException, IOException {
         // Keeps the log until this connection ends.
         Queries.text(
                 connection,
                 "SELECT pg_create_physical_replication_slot("
                         + "('copying_' || pg_backend_pid())::name, true, true)");
         write(connection, true);
+        return pages.orElseThrow();
     }
 
     private void write(Connection connection, boolean alone) throws SQLException, IOException {
@@ -121,6 +125,7 @@ final class SeedWriter {
                 before15
                         ? "SELECT pg_start_backup('understudy', true, false)"
                         : "SELECT pg_backup_start('understudy', true)");
+        pages = alone ? Optional.of(new PageChecksums(data, connection)) : Optional.empty();
         walk();
         file("global/pg_control", data.resolve("global").resolve("pg_control"));
         String[] stop =
@@ -265,7 +270,12 @@ final class SeedWriter {
         out.writeByte(FILE);
         out.writeUTF(name);
         int read = content.readNBytes(buffer, 0, buffer.length);
+        long offset = 0;
         while (read > 0) {
+            if (pages.isPresent()) {
+                pages.get().inspect(name, offset, buffer, read);
+            }
+            offset += read;
             if (!wanted.getAsBoolean()) {
                 throw new PhrasedIOException("storage.asked-again");
             }

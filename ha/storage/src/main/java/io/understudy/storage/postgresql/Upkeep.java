@@ -123,7 +123,16 @@ final class Upkeep {
     private void compare(boolean primary) {
         try {
             Optional<Upstream> upstream = settings.follows();
-            differs = upstream.isPresent() ? difference.find(upstream.get()) : Optional.empty();
+            Optional<Phrase> collation =
+                    upstream.isPresent() && place.isAdopted()
+                            ? own.run(
+                                    ANSWER,
+                                    connection -> AdoptedWarnings.collation(place, connection))
+                            : Optional.empty();
+            differs =
+                    collation.isEmpty() && upstream.isPresent()
+                            ? difference.find(upstream.get())
+                            : collation;
             if (upstream.isEmpty() && place.isAdopted()) {
                 warning = own.run(ANSWER, connection -> AdoptedWarnings.find(place, connection));
             }

@@ -1,5 +1,6 @@
 package io.understudy.storage.replica;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public interface BaseBackups {
 
     /** Returns the log that continues a backup; empty if the engine offers none. */
     default Optional<ChangeLog> changeLog() {
+        return Optional.empty();
+    }
+
+    /** Returns the relations in which the last backup of this copy found damaged pages. */
+    default Optional<String> damage() throws IOException {
         return Optional.empty();
     }
 }

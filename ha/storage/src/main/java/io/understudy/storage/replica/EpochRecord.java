@@ -21,7 +21,7 @@ public final class EpochRecord {
     /**
      * Reads the record.
      *
-     * @param file where it is kept; absent: no epoch has been obeyed
+     * @param file where it is kept; absent or empty: no epoch has been obeyed
      * @throws DatabaseException if it cannot be read: the copy then obeys nobody
      */
     public EpochRecord(String database, Path file) throws DatabaseException {
@@ -29,7 +29,7 @@ public final class EpochRecord {
         this.file = file;
         try {
             known =
-                    Files.exists(file)
+                    DurableFile.hasContent(file)
                             ? new Epoch(Long.parseLong(Files.readString(file).trim()))
                             : Epoch.NONE;
         } catch (IOException | IllegalArgumentException e) {

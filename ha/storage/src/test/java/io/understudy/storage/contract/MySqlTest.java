@@ -107,6 +107,7 @@ class MySqlTest extends AdoptionContract {
         alpha.site()
                 .admin(
                         "CREATE TABLE logs (id int) ENGINE = MyISAM; SET PERSIST max_connections = 99");
+        assertTrue(text(survey(alpha).warnings()).contains("a new binary log starts"));
         String problems = text(survey(alpha).problems());
         assertTrue(problems.matches(".*standby: app.logs;.*apply: max_connections;.*"), problems);
     }
@@ -168,6 +169,28 @@ class MySqlTest extends AdoptionContract {
                             copy,
                             "app",
                             "SELECT plugin FROM mysql.user WHERE user = 'legacy'"));
+        }
+    }
+
+    /** With {@code -Dunderstudy.megabytes=450}, the statement exceeds the largest packet. */
+    @Test
+    void aRestoreReplaysOneUpdateOfALargeTable() throws Exception {
+        int rows = Integer.getInteger("understudy.megabytes", 20);
+        alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
+        beta.site().stop();
+        alpha.site()
+                .admin(
+                        "CREATE TABLE big (id int PRIMARY KEY, n int, v mediumtext); INSERT INTO big WITH RECURSIVE r (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r WHERE i < "
+                                + rows
+                                + ") SELECT i, 0, repeat('x', 1000000) FROM r");
+        SavedLog log = new SavedLog(pair);
+        byte[] backup = log.backUp(alpha);
+        alpha.site().admin("UPDATE big SET n = 1");
+        log.save(alpha);
+        try (RestoredCopy copy = log.restore(alpha, backup, Optional.empty())) {
+            assertEquals(
+                    List.of(Integer.toString(rows)),
+                    SavedLog.query(alpha, copy, "app", "SELECT sum(n) FROM big"));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.storage.contract;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +13,11 @@ import io.understudy.storage.postgresql.QuickDirectory;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.text.Phrase;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -201,5 +206,72 @@ class PostgresRecoveryTest {
                             .orElse("")
                             .matches(pattern);
                 });
+    }
+
+    @Test
+    void aBackupNamesTheRelationWithADamagedPage() throws Exception {
+        alpha.site().stop();
+        Installation.run(
+                alpha.site()
+                        .asOwner(
+                                alpha.site().programs().resolve("pg_checksums"),
+                                "--enable",
+                                "--no-sync",
+                                alpha.data()));
+        pair.pair();
+        alpha.sql(
+                "CREATE TABLE prices AS SELECT generate_series(1, 9000) id; ALTER TABLE prices ADD PRIMARY KEY (id)");
+        Files.write(
+                alpha.data().resolve("base/1/pg_internal.init.4711"),
+                "x".repeat(16_384).getBytes(UTF_8));
+        try (Writers writers = new Writers(pair)) {
+            writers.awaitProgress();
+            log.backUp(alpha);
+        }
+        assertEquals(Optional.empty(), alpha.engine.backups().damage());
+
+        String index = alpha.sql("SELECT pg_relation_filepath('prices_pkey')").get(0);
+        try (FileChannel file =
+                FileChannel.open(alpha.data().resolve(index), StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}), 20 * 8192 + 5000);
+        }
+        log.backUp(alpha);
+        assertEquals(
+                Optional.of("app.public.prices_pkey (" + index + ")"),
+                alpha.engine.backups().damage());
+
+        alpha.sql("REINDEX TABLE prices");
+        log.backUp(alpha);
+        assertEquals(Optional.empty(), alpha.engine.backups().damage());
+    }
+
+    @Test
+    void bothNodesReportAChangedCollationVersion() throws Exception {
+        pair.pair();
+        alpha.site()
+                .admin(
+                        "CREATE DATABASE crm TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'ko' COLLATION_VERSION '1'");
+        for (EnginePair.Node node : List.of(alpha, beta)) {
+            Wait.until(
+                    "the warning",
+                    EnginePair.LIMIT,
+                    () -> {
+                        pair.skip(Duration.ofSeconds(1));
+                        return node.engine.observe().toString().contains("indexes of crm");
+                    });
+        }
+    }
+
+    @Test
+    void aTargetAfterTheLastCommitIsReachedAndAnEarlierRestoreChangesNoLaterOne() throws Exception {
+        pair.pair();
+        byte[] backup = log.backUp(alpha);
+        alpha.sql("INSERT INTO items VALUES (1)");
+        Instant first = Instant.now();
+        alpha.sql("INSERT INTO items VALUES (2)");
+        assertEquals(List.of("1"), restored(backup, Optional.of(first), "app", ITEMS));
+        assertEquals(
+                List.of("1", "2"),
+                restored(backup, Optional.of(SavedLog.nextSecond()), "app", ITEMS));
     }
 }
