@@ -11,7 +11,6 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -78,7 +77,7 @@ final class ServiceRepository {
             keepCopy(new LocalCopy(current.id(), json.get()));
             return json.get();
         }
-        LocalCopy local = PeerJson.read(Files.readAllBytes(copy), LocalCopy.class);
+        LocalCopy local = PeerJson.read(copy, LocalCopy.class);
         if (!local.id().equals(current.id())) {
             throw unreadable();
         }

@@ -32,7 +32,7 @@ public final class BootstrapRegistry {
     private static AccountRegistry read(Path file) {
         try {
             return Files.exists(file)
-                    ? PeerJson.read(Files.readAllBytes(file), AccountRegistry.class)
+                    ? PeerJson.read(file, AccountRegistry.class)
                     : AccountRegistry.EMPTY;
         } catch (IOException e) {
             LOG.log(

@@ -94,6 +94,9 @@ final class HttpsFiles {
 
     /** Returns the chain of certificates in the key store, the node's first; empty: none. */
     List<X509Certificate> chain() throws IOException {
+        if (!DurableFile.hasContent(keyStore())) {
+            return List.of();
+        }
         try {
             KeyStore store = KeyStore.getInstance(TYPE);
             store.load(new ByteArrayInputStream(Files.readAllBytes(keyStore())), PASSWORD);
@@ -155,7 +158,8 @@ final class HttpsFiles {
     /** Returns the local copy of the CA key, which survives a change of the cluster secret. */
     Optional<byte[]> authorityKey() throws IOException {
         try {
-            return Optional.of(Files.readAllBytes(directory.resolve("authority.key")));
+            return Optional.of(Files.readAllBytes(directory.resolve("authority.key")))
+                    .filter(key -> key.length > 0);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }

@@ -1,9 +1,12 @@
 package io.understudy.backup.cold;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.os.files.DurableFile;
 import io.understudy.storage.snapshot.DatabaseFileName;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,9 +62,11 @@ final class LiveRecord {
      */
     Live of(InstanceName instance, String database) throws IOException {
         Path file = file(instance, database);
-        return Files.exists(file)
-                ? PeerJson.read(Files.readAllBytes(file), Live.class)
-                : Live.UNKNOWN;
+        try {
+            return Files.exists(file) ? PeerJson.read(file, Live.class) : Live.UNKNOWN;
+        } catch (JsonProcessingException e) {
+            throw new PhrasedIOException(Phrase.of("host.no-epoch", file), e);
+        }
     }
 
     /** Keeps it; on return it is on the disk. */

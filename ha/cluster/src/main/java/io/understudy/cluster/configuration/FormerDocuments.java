@@ -57,7 +57,7 @@ record FormerDocuments(Path directory, int most, Consumer<String> alarm) {
         }
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(f -> f.toString().endsWith(SUFFIX)).toList()) {
-                all.add(PeerJson.read(Files.readAllBytes(file), Document.class));
+                all.add(PeerJson.read(file, Document.class));
             }
         } catch (IOException e) {
             alarm.accept(

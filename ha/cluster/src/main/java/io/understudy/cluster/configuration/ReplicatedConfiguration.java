@@ -279,7 +279,7 @@ public final class ReplicatedConfiguration implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            return Optional.of(PeerJson.read(Files.readAllBytes(file), Document.class));
+            return Optional.of(PeerJson.read(file, Document.class));
         } catch (com.fasterxml.jackson.core.JacksonException e) {
             Path aside = file.resolveSibling("current.damaged");
             Files.move(file, aside, java.nio.file.StandardCopyOption.REPLACE_EXISTING);

@@ -1,5 +1,6 @@
 package io.understudy.cluster.log;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.os.files.DurableFile;
 import java.io.IOException;
@@ -45,8 +46,17 @@ public record PendingAudit(Instant time, String who, String command, String outc
         List<Path> files;
         files = DurableFile.list(data).stream().filter(PendingAudit::isRecord).toList();
         for (Path file : files) {
-            sink.add(PeerJson.read(Files.readAllBytes(file), PendingAudit.class));
-            Files.delete(file);
+            try {
+                sink.add(PeerJson.read(file, PendingAudit.class));
+                Files.delete(file);
+            } catch (JsonProcessingException e) {
+                Path aside = Files.move(file, file.resolveSibling(file.getFileName() + ".damaged"));
+                System.getLogger(PendingAudit.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "a damaged audit record was set aside as {0}",
+                                aside);
+            }
         }
     }
 

@@ -1,8 +1,11 @@
 package io.understudy.cluster.member;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.node.NodeName;
 import io.understudy.os.files.DurableFile;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +53,11 @@ public final class MemberDisk {
         DurableFile.makeDirectories(directory);
         Path file = directory.resolve("disk.json");
         if (Files.exists(file)) {
-            return new MemberDisk(file, PeerJson.read(Files.readAllBytes(file), Content.class));
+            try {
+                return new MemberDisk(file, PeerJson.read(file, Content.class));
+            } catch (JsonProcessingException e) {
+                throw new PhrasedIOException(Phrase.of("casting-record-damaged", file), e);
+            }
         }
         byte[] id = new byte[BYTES];
         new SecureRandom().nextBytes(id);

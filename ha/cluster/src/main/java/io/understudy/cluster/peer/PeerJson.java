@@ -16,6 +16,8 @@ import io.understudy.core.node.NodeName;
 import io.understudy.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -42,6 +44,11 @@ public final class PeerJson {
      */
     public static <T> T read(byte[] json, Class<T> type) throws IOException {
         return json.length == 0 ? null : MAPPER.readValue(json, type);
+    }
+
+    /** Reads a state file. An empty one is damaged, like one that is not JSON. */
+    public static <T> T read(Path file, Class<T> type) throws IOException {
+        return MAPPER.readValue(Files.readAllBytes(file), type);
     }
 
     /** Writes a value; null gives an empty text. */

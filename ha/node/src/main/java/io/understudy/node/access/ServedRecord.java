@@ -70,7 +70,7 @@ public final class ServedRecord {
         }
         try {
             forgetHandOver(instance);
-            if (epoch.value() > epoch(instance)) {
+            if (!DurableFile.hasContent(file(instance)) || epoch.value() > epoch(instance)) {
                 DurableFile.makeDirectories(directory);
                 DurableFile.replace(
                         file(instance),

@@ -43,7 +43,7 @@ public final class StandbyContents {
         this.stores = stores;
         try {
             if (Files.exists(file)) {
-                results = PeerJson.read(Files.readAllBytes(file), Stored.class).results();
+                results = PeerJson.read(file, Stored.class).results();
             }
         } catch (IOException e) {
             LOG.log(

@@ -146,7 +146,7 @@ public final class Journal implements Closeable {
     /** An emptied directory is another journal: its positions begin anew. */
     private String id(boolean fresh) throws IOException {
         Path file = directory.resolve("id");
-        if (fresh || !Files.exists(file)) {
+        if (fresh || !DurableFile.hasContent(file)) {
             DurableFile.replace(
                     file, UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
         }
