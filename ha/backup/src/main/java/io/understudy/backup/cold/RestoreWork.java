@@ -1,5 +1,6 @@
 package io.understudy.backup.cold;
 
+import io.understudy.backup.archive.RestoreRecord;
 import io.understudy.backup.cold.LiveRecord.Live;
 import io.understudy.backup.run.RunPart;
 import io.understudy.backup.set.Manifest;
@@ -8,6 +9,7 @@ import io.understudy.backup.set.SetException;
 import io.understudy.backup.set.SetFolder;
 import io.understudy.backup.set.SetId;
 import io.understudy.backup.set.SetOrigin;
+import io.understudy.backup.source.ScratchDatabases;
 import io.understudy.core.copy.CopyRefusal;
 import io.understudy.core.copy.HostFacts;
 import io.understudy.core.copy.RestoreGate;
@@ -124,8 +126,22 @@ final class RestoreWork {
     void load(RunPart part, Cold cold, SetFolder folder, SetId id, Word word) throws Exception {
         try (SetContent content = folder.content(cold.instance(), cold.name(), id, NEXT_BLOCK)) {
             refuse(refusal(cold, id, folder.origin(cold.instance(), cold.name(), id), word));
+            if (record.of(cold.instance(), cold.name()).equals(Live.UNKNOWN)
+                    && RestoreRecord.read(node.data()).isEmpty()) {
+                // From the first restore on, these two names are in use.
+                scratch(cold).claim(Beside.INCOMING);
+                scratch(cold).claim(Beside.PREVIOUS);
+            }
             tried(part, cold, folder, id, () -> load(part, cold, content, Beside.INCOMING));
         }
+    }
+
+    private ScratchDatabases scratch(Cold cold) throws EngineException {
+        return new ScratchDatabases(
+                node.data(),
+                cold.database(),
+                places.engine(cold.database()),
+                places.access(cold.database()));
     }
 
     /** Compares what was loaded beside the live database with what the set says. */
@@ -307,8 +323,8 @@ final class RestoreWork {
     /** Loads a set into a scratch database, counts and checks it, and keeps what came of it. */
     void drill(RunPart part, Cold cold, SetFolder folder, SetId id) throws Exception {
         long began = node.nanos().getAsLong();
-        Snapshots engine = places.engine(cold.database());
-        Access access = places.access(cold.database());
+        ScratchDatabases scratch = scratch(cold);
+        scratch.claim(Beside.DRILL);
         try (SetContent content = folder.content(cold.instance(), cold.name(), id, NEXT_BLOCK)) {
             Callable<Manifest> drill =
                     () -> {
@@ -318,7 +334,7 @@ final class RestoreWork {
             tried(part, cold, folder, id, drill);
             drilled(cold, folder, id, began, null);
         } finally {
-            engine.drop(access, Beside.DRILL);
+            scratch.drop(Beside.DRILL);
         }
     }
 

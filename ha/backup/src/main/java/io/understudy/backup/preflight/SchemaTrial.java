@@ -1,5 +1,6 @@
 package io.understudy.backup.preflight;
 
+import io.understudy.backup.source.ScratchDatabases;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerRequest;
@@ -197,6 +198,8 @@ final class SchemaTrial implements AutoCloseable {
             throws EngineException, IOException {
         Snapshots engine = source.engine(database);
         Access target = source.access(database);
+        ScratchDatabases scratch = new ScratchDatabases(access.data(), database, engine, target);
+        scratch.claim(Beside.TRIAL);
         try {
             try (LoadingDump load = engine.load(target, Beside.TRIAL)) {
                 try {
@@ -209,7 +212,7 @@ final class SchemaTrial implements AutoCloseable {
             }
             engine.rows(target, Beside.TRIAL);
         } finally {
-            engine.drop(target, Beside.TRIAL);
+            scratch.drop(Beside.TRIAL);
         }
     }
 

@@ -137,7 +137,7 @@ class FakeSchemas implements EngineSource, Snapshots {
 
     @Override
     public boolean has(Access access, Beside which) {
-        throw live();
+        return false;
     }
 
     private static AssertionError live() {
