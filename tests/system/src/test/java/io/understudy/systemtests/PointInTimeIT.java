@@ -92,6 +92,7 @@ class PointInTimeIT extends AdoptedPair {
         try (ResourceStack site = new ResourceStack()) {
             useHosts(site, PreparedHosts.twoServers());
             setUp();
+            recoverWithoutTheTarget();
             time = failOverAndDrop();
             checkTheStandby();
             undoOnTheRunningPair(time);
@@ -138,6 +139,18 @@ class PointInTimeIT extends AdoptedPair {
         pair.awaitOutput(BETA, "understudy status | grep -c 'any second'", "^4$");
     }
 
+    private void recoverWithoutTheTarget() {
+        String time = hosts.type(ALPHA, "date -Iseconds");
+        // This saves the log up to now.
+        hosts.type(ALPHA, "understudy cluster-backup recover bundled");
+        hosts.type(ALPHA, "ip route add unreachable 10.77.0.4/32");
+        String copy =
+                hosts.type(ALPHA, "understudy cluster-backup recover bundled --to-time " + time);
+        hosts.type(ALPHA, "ip route del unreachable 10.77.0.4/32");
+        assertEquals(
+                "100 up to 100", hosts.type(ALPHA, connection(copy) + " -XAtc \"" + ROWS + '"'));
+    }
+
     private void installSqlite() throws IOException {
         String script =
                 hosts.section("operate/other-databases.md", "SQLite")
@@ -161,7 +174,7 @@ class PointInTimeIT extends AdoptedPair {
                         + "END\n");
         pair.awaitOutput(
                 ALPHA,
-                "rclone --config rclone.conf --retries 1 --low-level-retries 1 mkdir vault:backups && echo ready",
+                "rclone --config rclone.conf --retries 1 --low-level-retries 1 --s3-access-key-id owner mkdir vault:backups && echo ready",
                 "ready");
     }
 
@@ -229,9 +242,10 @@ class PointInTimeIT extends AdoptedPair {
 
     private void undoOnTheRunningPair(String time) throws IOException {
         assertRefused("recover mariadb --to-time '2026-01-05 09:41'", "has no time zone");
-        assertRefused("recover mariadb --to-time 2026-01-05T09:41:00Z", "is outside the times");
+
         String bundled =
                 hosts.type(ALPHA, "understudy cluster-backup recover bundled --to-time " + time);
+        assertRefused("recover bundled --to-time 2026-01-05T09:41:00Z", "is outside the times");
         assertEquals(
                 "300 up to 300", hosts.type(BETA, connection(bundled) + " -XAtc \"" + ROWS + '"'));
         hosts.type(ALPHA, "understudy cluster-backup discard bundled");

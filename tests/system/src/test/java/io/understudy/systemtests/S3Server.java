@@ -12,7 +12,9 @@ final class S3Server implements AutoCloseable {
 
     private static final String IDENTITIES =
             """
-            {"identities": [{"name": "campus", "actions": ["Admin", "Read", "Write", "List"],
+            {"identities": [{"name": "owner", "actions": ["Admin"],
+              "credentials": [{"accessKey": "owner", "secretKey": "the-secret-key"}]},
+             {"name": "campus", "actions": ["Read:backups", "Write:backups", "List:backups"],
               "credentials": [{"accessKey": "campus", "secretKey": "the-secret-key"}]}]}
             """;
 

@@ -188,8 +188,7 @@ final class ArchiveSource {
                 Path file = space.resolve("current.json");
                 if (Files.isDirectory(space.resolve("voter")) && Files.exists(file)) {
                     documents.put(
-                            space.getFileName().toString(),
-                            PeerJson.read(Files.readAllBytes(file), Document.class));
+                            space.getFileName().toString(), PeerJson.read(file, Document.class));
                 }
             }
         }

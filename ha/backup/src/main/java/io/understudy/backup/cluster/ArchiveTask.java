@@ -15,6 +15,7 @@ import io.understudy.backup.run.RunPart;
 import io.understudy.core.copy.Retention;
 import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
+import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.node.face.RefusedException;
 import io.understudy.os.io.Streams;
 import io.understudy.text.Phrase;
@@ -84,19 +85,20 @@ public final class ArchiveTask extends ClusterTask {
     /** Deletes the archives in the directory that the retention does not keep. */
     public void prune() throws IOException {
         directory.prune(
-                retention(directory, context.plans().plan().keep()),
+                retention(directory, context.plans().plan().keep(), archive()),
                 node.wall().instant(),
                 Optional.of(archive()));
     }
 
-    private Retention retention(ArchiveLocation location, int keep) throws IOException {
+    private Retention retention(ArchiveLocation location, int keep, String latest)
+            throws IOException {
         List<ZonedDateTime> scheduled =
                 location.list().stream()
                         .filter(one -> one.store().equals(ArchiveLocation.SCHEDULED))
                         .map(one -> one.taken().atZone(node.wall().getZone()))
                         .toList();
         int extra =
-                ArchiveName.parse(archive()).orElseThrow().scheduled()
+                ArchiveName.parse(latest).orElseThrow().scheduled()
                         ? ExtraArchives.among(
                                 scheduled, Schedule.of(context.plans().plan().schedule()), keep)
                         : 0;
@@ -107,8 +109,9 @@ public final class ArchiveTask extends ClusterTask {
     public void upload() throws IOException {
         if (!local && context.plans().plan().options().hasOffSite()) {
             Path file = directory.path().resolve(archive());
-            enter(RunPart.Step.SENDING, Files.size(file));
             try {
+                makeRoom();
+                enter(RunPart.Step.SENDING, Files.size(file));
                 context.repositories().require().put(archive(), file, this::advance);
             } catch (IOException e) {
                 BackupException failure = BackupException.of(e);
@@ -118,8 +121,33 @@ public final class ArchiveTask extends ClusterTask {
         }
     }
 
+    /** After a failure the target may be full, and its retention lowered since. */
+    private void makeRoom() {
+        if (context.plans().plan().state(node.wall().instant()) == BackupState.FAILED) {
+            try {
+                Optional<ArchiveName> newest =
+                        context.repositories().list().newest().stream()
+                                .filter(ArchiveName::scheduled)
+                                .findFirst();
+                if (newest.isPresent()) {
+                    expire(newest.get().toString());
+                }
+            } catch (IOException e) {
+                System.getLogger(ArchiveTask.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "off-site archives cannot be expired: {0}",
+                                e.getMessage());
+            }
+        }
+    }
+
     /** Deletes the expired archives off site, and then the log that no archive needs. */
     public void expire() throws IOException {
+        expire(archive());
+    }
+
+    private void expire(String latest) throws IOException {
         BackupPlan plan = context.plans().plan();
         boolean offSite = plan.options().hasOffSite();
         if (local || (offSite ? plan.offSiteKeep() == 0 : !plan.hasOwnDirectory())) {
@@ -131,9 +159,9 @@ public final class ArchiveTask extends ClusterTask {
             OffSiteArchives archives =
                     new OffSiteArchives(repository, context.repositories().list());
             archives.prune(
-                    retention(archives, plan.offSiteKeep()),
+                    retention(archives, plan.offSiteKeep(), latest),
                     node.wall().instant(),
-                    Optional.of(archive()));
+                    Optional.of(latest));
         }
         repository.delete(context.repositories().list().unneeded());
     }

@@ -37,7 +37,7 @@ record BackupOptions(
      *
      * @param wasOff whether there was no schedule, so that no archive grows unannounced
      */
-    BackupOptions with(BackupScheduleChange change, boolean wasOff) {
+    BackupOptions with(BackupScheduleChange change, boolean wasOff, String defaultDrill) {
         String target = Objects.requireNonNullElse(change.offSite(), offSite).strip();
         boolean logs = Objects.requireNonNullElse(change.pointInTime(), pointInTime);
         List<String> left = change.exclude() != null ? change.exclude() : exclude;
@@ -49,7 +49,7 @@ record BackupOptions(
                 change.offSiteKeep() != null ? change.offSiteKeep() : offSiteKeep,
                 logs,
                 left == null && (wasOff || logs || !target.equals(OFF)) ? List.of() : left,
-                plain(change.drill(), drill),
+                plain(change.drill(), defaultDrill),
                 plain(change.compare(), compare));
     }
 

@@ -72,6 +72,7 @@ record BackupPlan(
                     null);
 
     static final int MAX_KEEP = 1000;
+    private static final String WEEKLY_DRILL = "0 4 * * sun";
     private static final Duration OLD_WITHOUT_SCHEDULE = Duration.ofDays(7);
 
     /** Records an ended backup. Recording it again, or an older one, changes nothing. */
@@ -181,8 +182,28 @@ record BackupPlan(
                 lastFailure,
                 change.directory() == null ? setup : chosen,
                 generation,
-                options.with(change, times().isOff()),
+                options.with(change, times().isOff(), defaultDrill(normal)),
                 lastDrill);
+    }
+
+    /** A new schedule brings a weekly drill, which also ends with it. */
+    private String defaultDrill(String newSchedule) {
+        if (Schedule.fault(newSchedule).isPresent()) {
+            return options.drill();
+        }
+        if (Schedule.of(newSchedule).isOff()) {
+            return options.drill().equals(WEEKLY_DRILL) ? BackupOptions.OFF : options.drill();
+        }
+        return times().isOff() ? WEEKLY_DRILL : options.drill();
+    }
+
+    /** Returns this plan with another rclone configuration, which is encrypted. */
+    BackupPlan withRcloneConfig(String encrypted) {
+        return with(
+                new BackupScheduleChange(
+                        null, null, null, null, null, encrypted, null, null, null, null, null),
+                setup,
+                settledUntil);
     }
 
     List<Problem> problems() {

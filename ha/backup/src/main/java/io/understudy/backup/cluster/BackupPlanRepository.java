@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Keeps the plan in a replicated document. A result waits here until a majority has stored it. */
 final class BackupPlanRepository {
@@ -36,6 +37,10 @@ final class BackupPlanRepository {
 
     /** At most one for each combination of kind, success and schedule. */
     private final Map<List<Object>, RunSummary> unsaved = new ConcurrentHashMap<>();
+
+    /** The stored rclone configuration and its replacement, or null. */
+    private final AtomicReference<Map.Entry<String, String>> unsavedConfig =
+            new AtomicReference<>();
 
     BackupPlanRepository(NodeAccess node) {
         restored = Generation.ofDisk(node);
@@ -81,6 +86,48 @@ final class BackupPlanRepository {
         return secret == null ? null : cipher.encrypt(secret);
     }
 
+    /**
+     * Stores what rclone has changed, unless an operator has replaced the configuration. Does not
+     * block.
+     */
+    void updateRcloneConfig(String before, String after) {
+        unsavedConfig.updateAndGet(
+                earlier ->
+                        Map.entry(
+                                earlier != null
+                                                && earlier.getValue().equals(before)
+                                                && hasRcloneConfig(plan(), earlier.getKey())
+                                        ? earlier.getKey()
+                                        : before,
+                                after));
+        flush();
+    }
+
+    private boolean hasRcloneConfig(BackupPlan plan, String text) {
+        return decrypt(plan.options().rcloneConfig()).equals(Optional.of(text));
+    }
+
+    private void flushRcloneConfig() {
+        Map.Entry<String, String> update = unsavedConfig.get();
+        if (update != null) {
+            document.change(
+                            "understudy",
+                            text ->
+                                    hasRcloneConfig(parse(text), update.getKey())
+                                            ? format(
+                                                    parse(text)
+                                                            .withRcloneConfig(
+                                                                    encrypt(update.getValue())))
+                                            : text)
+                    .thenAccept(
+                            stored -> {
+                                if (!hasRcloneConfig(parse(stored), update.getKey())) {
+                                    unsavedConfig.compareAndSet(update, null);
+                                }
+                            });
+        }
+    }
+
     /** Records an ended backup. Does not block. */
     void record(RunSummary run) {
         unsaved.put(List.of(run.kind(), run.error() == null, run.scheduled()), run);
@@ -89,6 +136,7 @@ final class BackupPlanRepository {
 
     /** Proposes the results and the generation that a majority lacks. Does not block. */
     void flush() {
+        flushRcloneConfig();
         BackupPlan known = parse(text(document));
         if (!unsaved.isEmpty() || !known.restoredAs(restored).equals(known)) {
             document.change("understudy", text -> format(withUnsaved(text)))

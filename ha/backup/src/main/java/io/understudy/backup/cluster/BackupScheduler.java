@@ -12,6 +12,7 @@ import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class BackupScheduler {
     private final ArchiveJobs jobs;
     private final RecoveryRequests requests;
     private final PeerStates states;
+    private final ContentChecks checks;
     private final long started;
     private final Instant startedAt;
     private OptionalLong dueSince = OptionalLong.empty();
@@ -55,12 +57,16 @@ final class BackupScheduler {
     private long uploadedAt;
     private ZonedDateTime drilled;
     private ZonedDateTime compared;
+    private boolean drillCaughtUp;
+    private boolean compareCaughtUp;
 
     BackupScheduler(
             ClusterTask.Context context,
             ArchiveJobs jobs,
             RecoveryRequests requests,
-            PeerStates states) {
+            PeerStates states,
+            ContentChecks checks) {
+        this.checks = checks;
         this.context = context;
         this.node = context.node();
         this.jobs = jobs;
@@ -167,16 +173,27 @@ final class BackupScheduler {
         }
     }
 
-    /** A time that passes while this node is down is not made up. */
     private boolean isDue(String schedule, ZonedDateTime since) {
         return Schedule.of(schedule).next(since).filter(next -> !next.isAfter(now())).isPresent();
     }
 
     private void drill(BackupPlan plan) throws RefusedException {
         Optional<Passphrase> passphrase = context.plans().passphrase();
-        if (isDue(plan.options().drill(), drilled) && isScheduler() && passphrase.isPresent()) {
+        // Once after a start, or after taking the schedule over, a missed time is made up.
+        RunSummary last = plan.lastDrill() != null ? plan.lastDrill() : plan.lastSuccess();
+        ZonedDateTime since =
+                drillCaughtUp || last == null ? drilled : last.started().atZone(drilled.getZone());
+        boolean scheduler = isScheduler();
+        if (scheduler
+                && isDue(plan.options().drill(), since)
+                && passphrase.isPresent()
+                && plan.lastSuccess() != null) {
+            if (jobs.running(Locale.ROOT).isPresent()) {
+                return;
+            }
             requests.drill(passphrase.get(), Run.SCHEDULE);
         }
+        drillCaughtUp = scheduler;
         drilled = now();
     }
 
@@ -197,9 +214,17 @@ final class BackupScheduler {
                                                                                         .value(),
                                                                                 name)))
                                 .toList();
-        if (isDue(plan.options().compare(), compared) && !served.isEmpty()) {
+        ZonedDateTime since =
+                compareCaughtUp
+                        ? compared
+                        : checks.results().values().stream()
+                                .map(checked -> checked.time().atZone(compared.getZone()))
+                                .min(Comparator.naturalOrder())
+                                .orElse(compared);
+        if (isDue(plan.options().compare(), since) && !served.isEmpty()) {
             requests.compare(served, Run.SCHEDULE);
         }
+        compareCaughtUp = !served.isEmpty();
         compared = now();
     }
 }

@@ -10,6 +10,7 @@ import io.understudy.backup.repository.RestorePoint;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
 import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.ClusterBackupView;
@@ -25,6 +26,7 @@ import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.os.threads.Threads;
+import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.PeriodicTask;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -91,11 +93,13 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         jobs = new ArchiveJobs(context, platform);
         restored = new RestoredDatabases(node);
         checks = new ContentChecks(node);
-        requests = new RecoveryRequests(node, jobs, restored, checks);
+        requests =
+                new RecoveryRequests(
+                        node, jobs, restored, checks, () -> activity(Locale.ROOT).restored());
         holding = new PeriodicTask(Duration.ZERO, workers, node.nanos());
         upkeep = new PeriodicTask(Duration.ofSeconds(30), workers, node.nanos());
         states = new PeerStates(node, this::ownState, () -> holding.startIfDue(this::hold));
-        scheduler = new BackupScheduler(context, jobs, requests, states);
+        scheduler = new BackupScheduler(context, jobs, requests, states, checks);
         logs.whenShipped(states::exchange);
     }
 
@@ -142,9 +146,34 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         PlanFaults planned =
                 new PlanFaults(
                         plans.plan(), node.wall().instant(), jobs.running(Locale.ROOT).isPresent());
-        return Stream.of(planned.find(), logs.faults(), checks.faults())
+        return Stream.of(planned.find(), logs.faults(), checks.faults(), damagedPages())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private List<Fault> damagedPages() throws IOException {
+        List<Fault> faults = new ArrayList<>();
+        for (Store store : new Stores(node).all()) {
+            Optional<BaseBackups> backups = node.baseBackups(store.instanceName(), store.name());
+            if (backups.isPresent()) {
+                backups.get()
+                        .damage()
+                        .ifPresent(
+                                where ->
+                                        faults.add(
+                                                Fault.of(
+                                                                "DATABASE_PAGE_DAMAGED",
+                                                                Severity.ALARM,
+                                                                store,
+                                                                node.node().name(),
+                                                                where,
+                                                                store.instance())
+                                                        .inInstance(store.instance())
+                                                        .onNode(node.node().name().value())
+                                                        .about(store.name())));
+            }
+        }
+        return faults;
     }
 
     /** Returns what runs the steps of the jobs. */
@@ -239,11 +268,6 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                         archive,
                         passphrase(passphrase).reveal(),
                         by);
-        for (RestoredDatabaseView earlier : activity(Locale.ROOT).restored()) {
-            if (order.store().equals(new Store(earlier.instance(), earlier.name()))) {
-                requests.discard(earlier);
-            }
-        }
         return requests.restore(order).view(Locale.ROOT);
     }
 
@@ -409,7 +433,20 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                         || change.directory() != null
                         || change.pointInTime() != null;
         if (moved && (wanted.options().hasOffSite() || wanted.options().pointInTime())) {
-            test(wanted);
+            String tested = test(wanted).options().rcloneConfig();
+            encrypted =
+                    new BackupScheduleChange(
+                            encrypted.schedule(),
+                            encrypted.directory(),
+                            encrypted.keep(),
+                            encrypted.passphrase(),
+                            encrypted.offSite(),
+                            tested,
+                            encrypted.offSiteKeep(),
+                            encrypted.pointInTime(),
+                            encrypted.exclude(),
+                            encrypted.drill(),
+                            encrypted.compare());
         }
         plans.change(encrypted, setup, now, by);
         rememberDirectory(plans.plan());
@@ -452,9 +489,9 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                 .toList();
     }
 
-    private void test(BackupPlan plan) throws InvalidConfigurationException {
+    private BackupPlan test(BackupPlan plan) throws InvalidConfigurationException {
         try {
-            repositories.test(plan);
+            return repositories.test(plan);
         } catch (IOException | RejectedExecutionException e) {
             boolean offSite = plan.options().hasOffSite();
             throw new InvalidConfigurationException(

@@ -243,6 +243,15 @@ final class DatabaseLog {
                                 && target.repositories().problem().isEmpty());
     }
 
+    /** Saves the rest of the log under a passphrase that is being replaced. */
+    void finish(Target former) throws InterruptedException {
+        Marker end = marker;
+        if (end != null && end.target().equals(former.id())) {
+            hurry();
+            ship(former);
+        }
+    }
+
     private void failed(Exception cause, long now) {
         failingSince = problem == null ? now : failingSince;
         problem =
@@ -340,7 +349,7 @@ final class DatabaseLog {
                             Optional.ofNullable(ended).filter(any -> end.complete()),
                             Files.size(content));
             target.repositories().require().put(piece.name(), content, bytes -> {});
-            target.repositories().added(piece);
+            target.repositories().added(piece, content);
             synchronized (this) {
                 if (from.equals(marker)) {
                     save(

@@ -48,6 +48,7 @@ final class LogShipper implements AutoCloseable {
     private final AtomicBoolean queued = new AtomicBoolean();
     private volatile Runnable shipped = () -> {};
     private DatabaseLog.Target target;
+    private String targetPlace;
 
     LogShipper(
             NodeAccess node,
@@ -168,10 +169,18 @@ final class LogShipper implements AutoCloseable {
         if (passphrase.isEmpty()) {
             return;
         }
-        if (target == null || !target.id().equals(targetId())) {
-            target = new DatabaseLog.Target(targetId(), repositories, keys.apply(passphrase.get()));
-        }
         try {
+            if (target == null || !target.id().equals(targetId())) {
+                if (target != null && place().equals(targetPlace)) {
+                    for (Store store : served) {
+                        log(store).finish(target);
+                    }
+                }
+                targetPlace = place();
+                target =
+                        new DatabaseLog.Target(
+                                targetId(), repositories, keys.apply(passphrase.get()));
+            }
             for (Store store : served) {
                 log(store).ship(target);
             }
@@ -181,15 +190,18 @@ final class LogShipper implements AutoCloseable {
         }
     }
 
+    private String place() {
+        BackupPlan plan = plans.plan();
+        return plan.options().hasOffSite() ? plan.options().offSite() : plan.directory();
+    }
+
     /** A chain is readable only in one place and with one passphrase. */
     private String targetId() {
-        BackupPlan plan = plans.plan();
-        String place = plan.options().hasOffSite() ? plan.options().offSite() : plan.directory();
         return node.derive(
                         String.join(
                                 "\n",
                                 "cluster-backup/log",
-                                place,
+                                place(),
                                 repositories.prefix(),
                                 plans.passphrase().map(Passphrase::reveal).orElse("")))
                 .substring(0, 16);

@@ -17,6 +17,7 @@ import io.understudy.text.SingleLine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -38,6 +39,7 @@ final class RecoveryRequests {
     private final ArchiveJobs jobs;
     private final RestoredDatabases restored;
     private final ContentChecks checks;
+    private final Supplier<List<RestoredDatabaseView>> onAllNodes;
 
     /** On the wire: a restored database or an instance. */
     record Named(String name, String by) {}
@@ -50,7 +52,12 @@ final class RecoveryRequests {
     }
 
     RecoveryRequests(
-            NodeAccess node, ArchiveJobs jobs, RestoredDatabases restored, ContentChecks checks) {
+            NodeAccess node,
+            ArchiveJobs jobs,
+            RestoredDatabases restored,
+            ContentChecks checks,
+            Supplier<List<RestoredDatabaseView>> onAllNodes) {
+        this.onAllNodes = onAllNodes;
         this.node = node;
         this.jobs = jobs;
         this.restored = restored;
@@ -143,7 +150,7 @@ final class RecoveryRequests {
                 order.by(),
                 (context, run) -> {
                     run.stores(List.of(order.store().toString()));
-                    return new RestoreTask(context, run, order, restored);
+                    return new RestoreTask(context, run, order, restored, this);
                 });
     }
 
@@ -154,7 +161,7 @@ final class RecoveryRequests {
                 BackupRunKind.DRILL,
                 "drill",
                 by,
-                (context, run) -> new RestoreTask(context, run, order, restored));
+                (context, run) -> new RestoreTask(context, run, order, restored, this));
     }
 
     RunSummary replace(RestoredDatabaseView database, String by) throws RefusedException {
@@ -194,6 +201,15 @@ final class RecoveryRequests {
                 ErrorCode.NOT_FOUND,
                 Phrase.of("backup.no-restored", id),
                 Phrase.of("compare.see-coverage"));
+    }
+
+    /** Deletes the restored copies of a database on all nodes. */
+    void discard(Store store) throws RefusedException {
+        for (RestoredDatabaseView earlier : onAllNodes.get()) {
+            if (store.equals(new Store(earlier.instance(), earlier.name()))) {
+                discard(earlier);
+            }
+        }
     }
 
     void discard(RestoredDatabaseView database) throws RefusedException {

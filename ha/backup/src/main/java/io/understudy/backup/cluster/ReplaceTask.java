@@ -48,6 +48,7 @@ public final class ReplaceTask extends ClusterTask {
     public void swap() throws IOException {
         enterSilent(RunPart.Step.SWAPPING);
         restored.database().prepareInstall();
+        context.logs().flush(restored.store());
         requireNotElsewhere(node, instance);
         try {
             node.restart(instance, this::install)

@@ -6,6 +6,7 @@ import io.understudy.backup.repository.LogPiece;
 import io.understudy.backup.repository.RcloneRepository;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
+import io.understudy.backup.repository.SftpHostKeys;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.node.NodeName;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ final class Repositories implements AutoCloseable {
     private final NodeAccess node;
     private final BackupPlanRepository plans;
     private final ExecutorService probes = Threads.shrinking("understudy-backup-probe", 2, 2);
+    private final LocalLogCopy localLog;
     private RcloneRepository remote;
     private BackupOptions remoteOptions = BackupOptions.NONE;
     private volatile RepositoryIndex index = RepositoryIndex.EMPTY;
@@ -54,6 +57,7 @@ final class Repositories implements AutoCloseable {
     Repositories(NodeAccess node, BackupPlanRepository plans) {
         this.node = node;
         this.plans = plans;
+        localLog = new LocalLogCopy(node.data().resolve("cluster-backup-log-copy"));
         node.server()
                 .handle(
                         PROBE,
@@ -91,13 +95,20 @@ final class Repositories implements AutoCloseable {
                     ? Optional.of(new DirectoryRepository(new ArchiveDirectory(node, plan).path()))
                     : Optional.empty();
         }
-        if (!options.offSite().equals(remoteOptions.offSite())
-                || !options.rcloneConfig().equals(remoteOptions.rcloneConfig())) {
+        if (!options.offSite().equals(remoteOptions.offSite())) {
             RcloneRepository changed = remote(options);
+            changed.whenUpdated(
+                    (before, after) -> {
+                        plans.updateRcloneConfig(before, after);
+                        reportPinnedKeys(options, before, after);
+                    });
             closeRemote();
             remote = changed;
-            remoteOptions = options;
+        } else if (!options.rcloneConfig().equals(remoteOptions.rcloneConfig())) {
+            // A renewed token must not end the upload that has renewed it.
+            remote.configure(configuration(options));
         }
+        remoteOptions = options;
         return Optional.of(remote);
     }
 
@@ -114,41 +125,61 @@ final class Repositories implements AutoCloseable {
     }
 
     private RcloneRepository remote(BackupOptions options) throws BackupException {
-        return new RcloneRepository(
-                options.offSite(),
-                plans.decrypt(options.rcloneConfig())
-                        .orElseThrow(
-                                () ->
-                                        new BackupException(
-                                                Phrase.of("heard.backup-passphrase-lost"),
-                                                Phrase.of("backup.check-off-site"))),
-                scratch());
+        return new RcloneRepository(options.offSite(), configuration(options), scratch());
+    }
+
+    private String configuration(BackupOptions options) throws BackupException {
+        return plans.decrypt(options.rcloneConfig())
+                .orElseThrow(
+                        () ->
+                                new BackupException(
+                                        Phrase.of("heard.backup-passphrase-lost"),
+                                        Phrase.of("backup.check-off-site")));
+    }
+
+    private void reportPinnedKeys(BackupOptions options, String before, String after) {
+        List<String> keys = SftpHostKeys.fingerprints(after);
+        if (!keys.equals(SftpHostKeys.fingerprints(before))) {
+            node.tell(
+                    Optional.empty(),
+                    "WARNING",
+                    "OFF_SITE_KEYS_PINNED",
+                    Map.of("target", options.offSite(), "keys", String.join(", ", keys)));
+        }
     }
 
     private interface Use {
         void of(Repository repository) throws IOException;
     }
 
-    private void use(BackupPlan plan, Use use) throws IOException {
+    private BackupPlan use(BackupPlan plan, Use use) throws IOException {
         if (!plan.options().hasOffSite()) {
             use.of(new DirectoryRepository(new ArchiveDirectory(node, plan).path()));
-            return;
+            return plan;
         }
         try (RcloneRepository repository = remote(plan.options())) {
+            repository.whenUpdated(
+                    (before, after) -> reportPinnedKeys(plan.options(), before, after));
             use.of(repository);
+            return updated(plan, repository);
         }
     }
 
-    /** Writes a file into the repository of a new plan, and has each reachable node read it. */
-    void test(BackupPlan plan) throws IOException {
-        Future<?> test =
-                probes.submit(
-                        () -> {
-                            use(plan, repository -> test(plan, repository));
-                            return null;
-                        });
+    private BackupPlan updated(BackupPlan plan, Repository repository) {
+        return repository instanceof RcloneRepository rclone
+                ? plan.withRcloneConfig(plans.encrypt(rclone.configuration()))
+                : plan;
+    }
+
+    /**
+     * Writes a file into the repository of a new plan, and has each reachable node read it. Returns
+     * the plan with its rclone configuration as it is afterwards.
+     */
+    BackupPlan test(BackupPlan plan) throws IOException {
+        Future<BackupPlan> test =
+                probes.submit(() -> use(plan, repository -> test(plan, repository)));
         try {
-            test.get(PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS);
+            return test.get(PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : BackupException.of(e);
         } catch (TimeoutException e) {
@@ -171,7 +202,7 @@ final class Repositories implements AutoCloseable {
         try {
             for (Map.Entry<NodeName, Boolean> peer : new Peers(node).all().entrySet()) {
                 if (peer.getValue()) {
-                    ask(peer.getKey(), new Probe(plan, name));
+                    ask(peer.getKey(), new Probe(updated(plan, repository), name));
                 }
             }
         } finally {
@@ -218,6 +249,10 @@ final class Repositories implements AutoCloseable {
      */
     void refresh(Object occasion) {
         BackupPlan plan = plans.plan();
+        localLog.expire(
+                plan.options().pointInTime()
+                        ? node.wall().instant().minus(LocalLogCopy.MAX_AGE)
+                        : Instant.MAX);
         if (!plan.options().hasOffSite() && !plan.options().pointInTime()) {
             index = RepositoryIndex.EMPTY;
             problem = Optional.empty();
@@ -239,8 +274,16 @@ final class Repositories implements AutoCloseable {
     }
 
     /** Notes an upload. For the thread that uploads logs. */
-    void added(LogPiece piece) {
+    void added(LogPiece piece, Path content) {
         index = index.with(piece);
+        if (plans.plan().options().hasOffSite()) {
+            localLog.add(piece, content);
+        }
+    }
+
+    /** Returns the recent log that this node has uploaded. */
+    Repository localLog() {
+        return localLog.repository();
     }
 
     private synchronized void closeRemote() {

@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** The steps that restore databases beside the live ones: one to look at, or all for a drill. */
 public final class RestoreTask extends ClusterTask {
@@ -37,6 +36,7 @@ public final class RestoreTask extends ClusterTask {
     private final Order order;
     private final Passphrase passphrase;
     private final RestoredDatabases kept;
+    private final RecoveryRequests requests;
     private final Map<Store, RestoredDatabase> databases = new LinkedHashMap<>();
     private RestorePoint point;
 
@@ -54,8 +54,14 @@ public final class RestoreTask extends ClusterTask {
         }
     }
 
-    RestoreTask(Context context, Run run, Order order, RestoredDatabases kept) {
+    RestoreTask(
+            Context context,
+            Run run,
+            Order order,
+            RestoredDatabases kept,
+            RecoveryRequests requests) {
         super(context, run);
+        this.requests = requests;
         this.order = order;
         this.passphrase = Passphrase.of(order.passphrase());
         this.kept = kept;
@@ -78,17 +84,15 @@ public final class RestoreTask extends ClusterTask {
                 .archives()
                 .forEach(archive -> onNodes.put(archive.name(), archive));
         Optional<Repository> repository = context.repositories().open();
-        RepositoryIndex index = index(repository, onNodes);
-        Predicate<Store> wanted = store -> isDrill() || store.equals(order.store());
-        point =
-                RestorePoint.choose(
-                        index,
-                        archive ->
-                                order.archive() == null
-                                        || archive.toString().equals(order.archive()),
-                        wanted,
-                        Optional.ofNullable(order.until()));
-        point.requireNoGap(index, wanted, Phrase.of("backup.gap-name-time"));
+        RepositoryIndex index;
+        try {
+            index = index(repository, onNodes);
+        } catch (IOException targetAway) {
+            index = localIndex(onNodes, targetAway);
+            repository = Optional.of(context.repositories().localLog());
+        }
+        point = choose(index);
+        point.requireNoGap(index, this::isWanted, Phrase.of("backup.gap-name-time"));
         String name = point.archive().toString();
         part().set(name);
         enter(
@@ -113,6 +117,34 @@ public final class RestoreTask extends ClusterTask {
         }
     }
 
+    private boolean isWanted(Store store) {
+        return isDrill() || store.equals(order.store());
+    }
+
+    private RestorePoint choose(RepositoryIndex index) throws BackupException {
+        return RestorePoint.choose(
+                index,
+                archive -> order.archive() == null || archive.toString().equals(order.archive()),
+                this::isWanted,
+                Optional.ofNullable(order.until()));
+    }
+
+    /** Only for a given time: without the target, nobody knows where the newest data ends. */
+    private RepositoryIndex localIndex(Map<String, BackupArchive> onNodes, IOException targetAway)
+            throws IOException {
+        if (order.until() != null) {
+            try {
+                RepositoryIndex local =
+                        withArchives(context.repositories().localLog().index(), onNodes);
+                choose(local);
+                return local;
+            } catch (IOException notOnThisNode) {
+                targetAway.addSuppressed(notOnThisNode);
+            }
+        }
+        throw targetAway;
+    }
+
     /** An archive on a node can be restored as it is, even while the repository is away. */
     private RepositoryIndex index(
             Optional<Repository> repository, Map<String, BackupArchive> onNodes)
@@ -122,9 +154,11 @@ public final class RestoreTask extends ClusterTask {
                 repository.isEmpty() || named
                         ? RepositoryIndex.EMPTY
                         : context.repositories().list();
-        if (isDrill() && repository.isPresent()) {
-            return stored;
-        }
+        return isDrill() && repository.isPresent() ? stored : withArchives(stored, onNodes);
+    }
+
+    private RepositoryIndex withArchives(
+            RepositoryIndex stored, Map<String, BackupArchive> onNodes) {
         Map<ArchiveName, Long> archives = new HashMap<>(stored.archives());
         onNodes.forEach(
                 (name, archive) ->
@@ -136,7 +170,8 @@ public final class RestoreTask extends ClusterTask {
                 Map.of());
     }
 
-    private void unpack(ArchiveReader reader, Optional<SavedLog> logs) throws IOException {
+    private void unpack(ArchiveReader reader, Optional<SavedLog> logs)
+            throws IOException, RefusedException {
         ArchiveReader.Visitor visitor =
                 new ArchiveReader.Visitor() {
                     @Override
@@ -158,7 +193,7 @@ public final class RestoreTask extends ClusterTask {
             reader.read(visitor);
         } else if (reader.manifest().databases().contains(order.store())) {
             // Only now, so that a refused request leaves the previous copy.
-            kept.discard(order.store());
+            requests.discard(order.store());
             reader.readOnly(order.store(), visitor);
         } else {
             throw new BackupException(

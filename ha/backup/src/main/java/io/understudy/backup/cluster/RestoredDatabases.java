@@ -78,7 +78,7 @@ final class RestoredDatabases implements AutoCloseable {
         kept.put(one.store(), one);
     }
 
-    void discard(Store store) throws IOException {
+    private void discard(Store store) throws IOException {
         sweep(store);
         Kept one = kept.remove(store);
         if (one != null) {

@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
@@ -54,6 +56,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                     "--contimeout=15s",
                     "--timeout=2m",
                     "--s3-chunk-size=16M");
+    private static final Pattern TOKEN = Pattern.compile("(?m)^token = (.+)$");
     private static final Duration SHORT = Duration.ofMinutes(15);
     private static final Duration LONG = Duration.ofHours(48);
     private static final int DIRECTORY_NOT_FOUND = 3;
@@ -61,7 +64,9 @@ public final class RcloneRepository implements Repository, AutoCloseable {
     private static final int SHOWN_CHARACTERS = 400;
 
     private final String remote;
-    private final String configuration;
+    private final AtomicReference<String> configuration;
+    private volatile BiConsumer<String, String> listener = (before, after) -> {};
+    private volatile boolean reached;
     private final Path scratch;
     private final Spawner spawner = new Spawner();
 
@@ -71,14 +76,42 @@ public final class RcloneRepository implements Repository, AutoCloseable {
      */
     public RcloneRepository(String remote, String configuration, Path scratch) {
         this.remote = remote;
-        this.configuration = configuration;
+        this.configuration = new AtomicReference<>(configuration);
         this.scratch = scratch;
+    }
+
+    /**
+     * Returns the configuration, with pinned host keys and the OAuth token that rclone has renewed.
+     */
+    public String configuration() {
+        return configuration.get();
+    }
+
+    /** Uses another configuration for the commands that start from now on. */
+    public void configure(String text) {
+        configuration.set(text);
+        reached = false;
+    }
+
+    /** Names what stores such a change; it gets the text before and after, and must not block. */
+    public void whenUpdated(BiConsumer<String, String> next) {
+        listener = next;
+    }
+
+    private void update(String before, String after) {
+        if (!after.equals(before)
+                && configuration
+                        .getAndUpdate(now -> now.equals(before) ? after : now)
+                        .equals(before)) {
+            listener.accept(before, after);
+        }
     }
 
     /** One run of rclone. Closing it ends the process, and deletes the configuration. */
     private final class Call implements Closeable {
         private final Scratch files;
         private Process process;
+        private String given;
 
         Call() throws IOException {
             try {
@@ -90,6 +123,36 @@ public final class RcloneRepository implements Repository, AutoCloseable {
 
         Path write(String name, String text) throws IOException {
             return Files.writeString(files.file(name), text);
+        }
+
+        private Path writeConfiguration() throws IOException {
+            if (!reached) {
+                String unpinned = configuration();
+                update(
+                        unpinned,
+                        SftpHostKeys.pin(unpinned, remote.substring(0, remote.indexOf(':'))));
+            }
+            given = configuration();
+            Path hosts = Files.write(files.file("known_hosts"), SftpHostKeys.knownHosts(given));
+            return write("rclone.conf", SftpHostKeys.withFile(given, hosts));
+        }
+
+        /** A refresh token may work only once. rclone replaces the file by a rename. */
+        private void keepRenewedToken() {
+            try {
+                String saved =
+                        SftpHostKeys.withoutFile(
+                                Files.readString(files.file("rclone.conf")),
+                                files.file("known_hosts"));
+                if (TOKEN.matcher(saved)
+                        .results()
+                        .anyMatch(token -> !given.contains(token.group(1)))) {
+                    update(given, saved);
+                }
+            } catch (IOException e) {
+                System.getLogger(RcloneRepository.class.getName())
+                        .log(System.Logger.Level.DEBUG, "rclone has left no configuration", e);
+            }
         }
 
         Call start(String... arguments) throws IOException {
@@ -104,9 +167,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                                                         Phrase.of("backup.install-rclone")));
                 List<String> command =
                         new ArrayList<>(
-                                List.of(
-                                        program.toString(),
-                                        "--config=" + write("rclone.conf", configuration)));
+                                List.of(program.toString(), "--config=" + writeConfiguration()));
                 command.addAll(LIMITS);
                 command.addAll(List.of(arguments));
                 Map<String, String> environment = new HashMap<>(System.getenv());
@@ -153,6 +214,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
             if (process.exitValue() != 0 && process.exitValue() != harmless) {
                 throw failed(Phrase.plain(complaint()));
             }
+            reached = true;
         }
 
         private String complaint() throws IOException {
@@ -170,6 +232,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         public void close() {
             if (process != null) {
                 process.destroyForcibly();
+                keepRenewedToken();
             }
             files.close();
         }
@@ -222,7 +285,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
 
     @Override
     public InputStream open(String name) throws IOException {
-        Call call = new Call().start("cat", "--", path(name));
+        Call call = new Call().start("cat", "--no-traverse", "--", path(name));
         return new FilterInputStream(call.process.getInputStream()) {
             @Override
             public int read() throws IOException {
@@ -290,10 +353,29 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         }
     }
 
+    /** A key may be limited to its bucket, so rclone creates that only if it is missing. */
     private void upload(String name, Path source, LongConsumer progress) throws IOException {
+        try {
+            copy(name, source, progress, false);
+        } catch (BackupException e) {
+            if (!e.getMessage().contains("NoSuchBucket")) {
+                throw e;
+            }
+            copy(name, source, progress, true);
+        }
+    }
+
+    private void copy(String name, Path source, LongConsumer progress, boolean createBucket)
+            throws IOException {
         try (Call call =
                 new Call()
-                        .start("copyto", "--no-check-dest", "--", source.toString(), path(name))) {
+                        .start(
+                                "copyto",
+                                "--no-check-dest",
+                                "--s3-no-check-bucket=" + !createBucket,
+                                "--",
+                                source.toString(),
+                                path(name))) {
             call.finish(LONG, progress, 0);
         }
     }

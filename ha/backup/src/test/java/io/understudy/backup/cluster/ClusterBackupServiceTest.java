@@ -20,6 +20,7 @@ import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
+import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.node.access.StandbyContents;
@@ -47,6 +48,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -135,7 +137,20 @@ class ClusterBackupServiceTest {
     }
 
     private void schedule(String store, int keep) throws Exception {
-        alpha.backups.changeSchedule(change("02:30", store, keep, PASSPHRASE), "ann");
+        alpha.backups.changeSchedule(
+                new BackupScheduleChange(
+                        "02:30",
+                        store,
+                        keep,
+                        PASSPHRASE,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        "off",
+                        null),
+                "ann");
     }
 
     @Test
@@ -536,7 +551,7 @@ class ClusterBackupServiceTest {
                         null,
                         true,
                         null,
-                        null,
+                        "off",
                         null),
                 "ann");
         passMinutesUntil(() -> windows() == 1);
@@ -562,5 +577,58 @@ class ClusterBackupServiceTest {
         shared.clockBack = Duration.ofHours(1);
         passMinutesUntil(
                 () -> Collections.frequency(beta.events, "WARNING CLUSTER_BACKUP_LOG_GAP") == 2);
+    }
+
+    @Test
+    void aNewScheduleBringsADrillThatIsMadeUpAfterADowntimeAndEndsWithIt() throws Exception {
+        alpha.backups.changeSchedule(change("30 2 20 * *", null, 7, PASSPHRASE), "ann");
+        backUp(alpha);
+        awaitState(beta, BackupState.OK);
+        stop();
+        shared.now = shared.now.plus(Duration.ofDays(2));
+        startNodes();
+        alpha.paused = true;
+        pass(Duration.ofMinutes(2));
+        assertEquals(BackupRunKind.DRILL, alpha.backups.activity(Locale.ROOT).runs().get(0).kind());
+
+        assertEquals(
+                "off",
+                alpha.backups.changeSchedule(change("off", null, null, null), "ann").drill());
+    }
+
+    @Test
+    @Tag("full")
+    void aLowerRetentionMakesRoomOnATargetThatTakesNoArchive() throws Exception {
+        Path target = Files.createDirectory(directory.resolve("target"));
+        alpha.backups.changeSchedule(
+                new BackupScheduleChange(
+                        "02:30",
+                        null,
+                        7,
+                        PASSPHRASE,
+                        "vault:" + target,
+                        "[vault]\ntype = local\n",
+                        null,
+                        null,
+                        null,
+                        "off",
+                        null),
+                "ann");
+        for (int day = 0; day < 3; day++) {
+            pass(Duration.ofDays(1));
+        }
+        String newest = Collections.max(archives(target));
+        String blocked = newest.replace("20260304", "20260305");
+        Files.createDirectories(target.resolve(blocked).resolve("in the way"));
+        pass(Duration.ofDays(1));
+        awaitState(alpha, BackupState.FAILED);
+        assertEquals(4, archives(target).size());
+
+        alpha.backups.changeSchedule(
+                new BackupScheduleChange(
+                        null, null, null, null, null, null, 1, null, null, null, null),
+                "ann");
+        pass(Duration.ofMinutes(1));
+        assertEquals(Set.of(newest, blocked), archives(target));
     }
 }

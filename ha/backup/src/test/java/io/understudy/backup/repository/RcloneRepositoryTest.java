@@ -1,11 +1,13 @@
 package io.understudy.backup.repository;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import com.sun.net.httpserver.HttpServer;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Command;
@@ -13,11 +15,15 @@ import io.understudy.os.process.ProgramSearch;
 import io.understudy.storage.restore.RestoredCopy;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +51,11 @@ class RcloneRepositoryTest {
         served = Files.createDirectory(directory.resolve("served"));
         source = Files.writeString(directory.resolve("source"), "content");
         port = RestoredCopy.freePort(0);
+        start("cache");
+    }
+
+    /** The server keeps its host keys in its cache. */
+    private void start(String cache) throws IOException {
         server =
                 new ProcessBuilder(
                                 "rclone",
@@ -56,7 +67,7 @@ class RcloneRepositoryTest {
                                 "--pass=" + PASSWORD,
                                 "--dir-cache-time=0",
                                 "--config=/dev/null",
-                                "--cache-dir=" + directory.resolve("cache"))
+                                "--cache-dir=" + directory.resolve(cache))
                         .redirectErrorStream(true)
                         .start();
         assertTrue(server.inputReader().lines().anyMatch(line -> line.contains("listening")));
@@ -118,5 +129,67 @@ class RcloneRepositoryTest {
         stop();
         String away = refusal(target(PASSWORD));
         assertTrue(away.contains("vault:site") && away.contains("connection refused"), away);
+    }
+
+    @Test
+    void aServerWithAnotherHostKeyIsRefused() throws Exception {
+        RcloneRepository target = target(PASSWORD);
+        target.put(ARCHIVE, source, bytes -> {});
+        String printed =
+                Command.of("ssh-keygen", "-lf", directory + "/cache/serve-sftp/id_ed25519.pub")
+                        .output(Duration.ofSeconds(30))
+                        .orElseThrow();
+        assertTrue(
+                SftpHostKeys.fingerprints(target.configuration()).stream()
+                        .anyMatch(printed::contains),
+                printed);
+
+        stop();
+        start("another-cache");
+        String refused = refusal(target);
+        assertTrue(refused.contains("key mismatch"), refused);
+    }
+
+    /** Google Cloud Storage is an OAuth backend whose addresses can be set. */
+    @Test
+    void aRenewedTokenIsKept() throws Exception {
+        HttpServer provider =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        AtomicInteger renewals = new AtomicInteger();
+        provider.createContext(
+                "/",
+                exchange -> {
+                    String json =
+                            !exchange.getRequestURI().getPath().equals("/token")
+                                    ? "{}"
+                                    : "{\"access_token\":\"b\",\"expires_in\":3600,\"refresh_token\":\"renewed-"
+                                            + renewals.incrementAndGet()
+                                            + "\"}";
+                    exchange.getResponseHeaders().set("Content-Type", "application/json");
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write(json.getBytes(UTF_8));
+                    exchange.close();
+                });
+        provider.start();
+        String configuration =
+                """
+    [vault]
+    type = google cloud storage
+    endpoint = http://127.0.0.1:%1$d/
+    token_url = http://127.0.0.1:%1$d/token
+    token = {"access_token":"a","refresh_token":"first","expiry":"2020-01-01T00:00:00Z"}
+    """
+                        .formatted(provider.getAddress().getPort());
+        List<String> stored = new ArrayList<>();
+        try (RcloneRepository target =
+                new RcloneRepository("vault:site", configuration, directory.resolve("scratch"))) {
+            target.whenUpdated((before, after) -> stored.add(after));
+            target.index();
+            target.index();
+        } finally {
+            provider.stop(0);
+        }
+        assertEquals(1, renewals.get());
+        assertTrue(stored.get(0).contains("renewed-1"));
     }
 }

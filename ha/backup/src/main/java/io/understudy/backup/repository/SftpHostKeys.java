@@ -1,0 +1,110 @@
+package io.understudy.backup.repository;
+
+import io.understudy.os.io.Digests;
+import io.understudy.os.process.Command;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Pins the host keys of SFTP remotes, since rclone accepts any key without a known-hosts file. They
+ * are kept in the configuration, under a setting that rclone ignores.
+ */
+public final class SftpHostKeys {
+    private static final System.Logger LOG = System.getLogger(SftpHostKeys.class.getName());
+    private static final String PINNED = "understudy_host_keys";
+    private static final Pattern PINNED_LINE = Pattern.compile("(?m)^" + PINNED + " = (.+)$");
+    private static final Duration SCAN_LIMIT = Duration.ofSeconds(10);
+
+    private SftpHostKeys() {}
+
+    /** Adds the keys that a remote presents now, if it uses SFTP and has none yet. */
+    static String pin(String configuration, String remote) {
+        Matcher section =
+                Pattern.compile(
+                                "(?ms)^\\h*\\["
+                                        + Pattern.quote(remote)
+                                        + "]\\h*$(.*?)(?=^\\h*\\[|\\z)")
+                        .matcher(configuration);
+        String settings = section.find() ? section.group(1) : "";
+        if (!value(settings, "type").equals(Optional.of("sftp"))
+                || value(settings, "(?:known_hosts_file|ssh|" + PINNED + ")").isPresent()) {
+            return configuration;
+        }
+        String keys =
+                Command.of(
+                                "ssh-keyscan",
+                                "-p",
+                                value(settings, "port").orElse("22"),
+                                "--",
+                                value(settings, "host").orElse(""))
+                        .ignoreErrors()
+                        .output(SCAN_LIMIT)
+                        .orElse("")
+                        .lines()
+                        .filter(line -> line.matches("[^#|\\s]+ [\\w@.-]+ [A-Za-z0-9+/=]+"))
+                        .sorted()
+                        .collect(Collectors.joining("|"));
+        if (keys.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the host key of {0} is not checked: ssh-keyscan is missing or got no answer; set known_hosts_file",
+                    remote);
+            return configuration;
+        }
+        return new StringBuilder(configuration)
+                .insert(section.start(1), "\n" + PINNED + " = " + keys)
+                .toString();
+    }
+
+    private static Optional<String> value(String settings, String name) {
+        return Pattern.compile("(?m)^\\h*" + name + "\\h*=\\h*(\\S+)")
+                .matcher(settings)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
+    }
+
+    /** Returns the lines of a known-hosts file with the pinned keys. */
+    static List<String> knownHosts(String configuration) {
+        return PINNED_LINE
+                .matcher(configuration)
+                .results()
+                .flatMap(found -> Stream.of(found.group(1).split("\\|")))
+                .toList();
+    }
+
+    /** Has the remotes with pinned keys read them from a file. */
+    static String withFile(String configuration, Path file) {
+        return PINNED_LINE
+                .matcher(configuration)
+                .replaceAll(Matcher.quoteReplacement(fileSetting(file)) + "$0");
+    }
+
+    static String withoutFile(String configuration, Path file) {
+        return configuration.replace(fileSetting(file), "");
+    }
+
+    private static String fileSetting(Path file) {
+        return "known_hosts_file = " + file + "\n";
+    }
+
+    /** Returns the fingerprints of the pinned keys, as {@code ssh-keygen -l} prints them. */
+    public static List<String> fingerprints(String configuration) {
+        return knownHosts(configuration).stream()
+                .map(line -> Base64.getDecoder().decode(line.substring(line.lastIndexOf(' ') + 1)))
+                .map(
+                        key ->
+                                "SHA256:"
+                                        + Base64.getEncoder()
+                                                .withoutPadding()
+                                                .encodeToString(Digests.of("SHA-256").digest(key)))
+                .toList();
+    }
+}
