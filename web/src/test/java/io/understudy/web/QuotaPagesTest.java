@@ -27,19 +27,23 @@ class QuotaPagesTest {
                 await().atMost(Duration.ofMinutes(2))
                         .ignoreExceptions()
                         .until(() -> console.server().get("/aaa/pools").statusCode() == 200);
+                // As after a restore to before the first batch, whose names must not be issued
+                // again.
+                radius.query(
+                        "INSERT INTO radacct (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime, acctstoptime, acctsessiontime) VALUES ('0', '0', 'v1-0003', '127.0.0.1', now(), now(), 60)");
                 createAndPrint(console.browser());
                 radius.query(
                         """
                         INSERT INTO radacct (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime,
                             acctsessiontime, acctoutputoctets, framedipaddress)
-                        VALUES ('1', '1', 'v1-0001', '127.0.0.1', now(), 600, 1200000000, '10.8.0.5')
+                        VALUES ('1', '1', 'v2-0001', '127.0.0.1', now(), 600, 1200000000, '10.8.0.5')
                         """);
                 revoke(console.browser());
                 raiseQuotaAndAddPool(console.browser());
                 assertEquals(
                         "2000000000 -> Mikrotik-Total-Limit",
                         radius.query(
-                                "SELECT value FROM radcheck WHERE username = 'v1-0001' AND attribute = 'Max-All-Octets'"));
+                                "SELECT value FROM radcheck WHERE username = 'v2-0001' AND attribute = 'Max-All-Octets'"));
             }
         }
     }
@@ -69,14 +73,14 @@ class QuotaPagesTest {
                         .replaceAll("\\s+", " ");
         assertTrue(
                 card.matches(
-                        "<b>Lobby</b> Wi-Fi User name v1-0001 Password [a-z2-9]{12} Data in total: 1 GB Valid from first use: 7 days"),
+                        "<b>Lobby</b> Wi-Fi User name v2-0001 Password [a-z2-9]{12} Data in total: 1 GB Valid from first use: 7 days"),
                 card);
         browser.look("voucher-cards");
     }
 
     private static void revoke(Browser browser) throws IOException {
         click(browser, "[data-what=back]");
-        click(browser, "[data-what=revoke][data-id=v1-0002]");
+        click(browser, "[data-what=revoke][data-id=v2-0002]");
         click(browser, "#ask[open] button.main");
         reads(browser, "Unused: 5 · Used up: 1 · Revoked: 1");
         browser.look("voucher-batch");
@@ -86,7 +90,7 @@ class QuotaPagesTest {
     }
 
     private static void raiseQuotaAndAddPool(Browser browser) throws IOException {
-        browser.value("location.href = 'quotas.html?name=v1-0001'");
+        browser.value("location.href = 'quotas.html?name=v2-0001'");
         reads(browser, "the user is rejected");
         click(browser, "[data-what=add-range]");
         enter(browser, "ask-name", "guests");

@@ -17,9 +17,11 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Creates and renews the server certificates of RADIUS and presence. Each service has its own CA.
@@ -128,11 +130,22 @@ final class ServiceCertificates {
         return Optional.ofNullable(service.settings().get(type.id() + ".certificate-file"));
     }
 
-    /** Returns when the server certificate in use expires. */
+    /**
+     * Returns when the server certificate in use expires, or its generated CA if that is sooner.
+     */
     static Optional<Instant> expiry(ServiceType type, StoredService service) {
         return uploaded(type, service)
-                .or(() -> Optional.ofNullable(service.identity()).map(Identity::certificate))
-                .flatMap(ServiceCertificates::expiry);
+                .map(Stream::of)
+                .orElseGet(
+                        () ->
+                                Stream.ofNullable(service.identity())
+                                        .flatMap(
+                                                own ->
+                                                        Stream.of(
+                                                                own.certificate(),
+                                                                own.authority())))
+                .flatMap(pem -> expiry(pem).stream())
+                .min(Comparator.naturalOrder());
     }
 
     private static Optional<Instant> expiry(String pem) {

@@ -128,6 +128,14 @@ public class VoucherRepository {
                                 Usage::plus));
     }
 
+    /** Returns one of these names that has accounting. */
+    Optional<String> findUsed(List<String> names) throws ServiceException {
+        return usageByPerson(names, Instant.EPOCH).entrySet().stream()
+                .filter(one -> !one.getValue().equals(Usage.NONE))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
     /** Fails unless the names are free, and the daemons have room for these users. */
     void requireFree(List<String> names, int maxUsers) throws ServiceException {
         Jdbc.run(

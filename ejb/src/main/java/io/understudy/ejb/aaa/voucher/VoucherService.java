@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -137,14 +138,15 @@ public class VoucherService {
             throw invalid("aaa-voucher-batches", MAX_BATCHES);
         }
         VoucherBatchEntity batch =
-                new VoucherBatchEntity(
-                        plan,
-                        title,
-                        request.count(),
-                        expires,
-                        now.toInstant().truncatedTo(ChronoUnit.SECONDS),
-                        caller);
-        vouchers.add(batch);
+                addWithUnusedNames(
+                        () ->
+                                new VoucherBatchEntity(
+                                        plan,
+                                        title,
+                                        request.count(),
+                                        expires,
+                                        now.toInstant().truncatedTo(ChronoUnit.SECONDS),
+                                        caller));
         addVouchers(batch.view(), checks);
         return batch.view();
     }
@@ -170,14 +172,33 @@ public class VoucherService {
         return quotas;
     }
 
+    /** After a restore, the journals bring back the sessions of batches that the database lacks. */
+    private VoucherBatchEntity addWithUnusedNames(Supplier<VoucherBatchEntity> batches)
+            throws ServiceException {
+        for (int attempt = 0; ; attempt++) {
+            VoucherBatchEntity batch = batches.get();
+            vouchers.add(batch);
+            Optional<String> used = vouchers.findUsed(names(batch.view()));
+            if (used.isEmpty()) {
+                return batch;
+            }
+            if (attempt == MAX_BATCHES) {
+                throw new ServiceException(
+                        ServiceException.Kind.NAME_TAKEN, "aaa-voucher-taken", used.get());
+            }
+            vouchers.delete(batch, List.of());
+        }
+    }
+
+    private static List<String> names(VoucherBatch batch) {
+        return IntStream.rangeClosed(1, batch.count())
+                .mapToObj(number -> String.format(Locale.ROOT, "v%d-%04d", batch.id(), number))
+                .toList();
+    }
+
     private void addVouchers(VoucherBatch batch, List<AttributeRule> checks)
             throws ServiceException {
-        List<String> names =
-                IntStream.rangeClosed(1, batch.count())
-                        .mapToObj(
-                                number ->
-                                        String.format(Locale.ROOT, "v%d-%04d", batch.id(), number))
-                        .toList();
+        List<String> names = names(batch);
         vouchers.requireFree(names, configuration.maxUsers());
         Optional<SealedSecrets> cipher = configuration.cipher();
         List<String> codes =

@@ -450,7 +450,13 @@ public final class RadiusServer implements MonitoredService {
                         housekeeping,
                         settings.capacity(),
                         () -> policy.filter(loaded -> follower.isUpToDate()),
-                        clock);
+                        clock,
+                        () ->
+                                told.filter(
+                                                state ->
+                                                        state.isActive(settings.node())
+                                                                && !state.standsAlone())
+                                        .isPresent());
         open.push(retention::close);
         dataHealth = () -> follower.health(keyFile).or(compiler.health()).or(retention.health());
         SessionPlaces given = new SessionPlaces(RadiusTables.writable(place), clock);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -52,6 +53,8 @@ public final class Retention {
     private final CapacitySettings settings;
     private final Supplier<Optional<Policy>> policy;
     private final Clock clock;
+    private final BooleanSupplier activeOfPair;
+    private final ClockProbation probation = new ClockProbation();
     private final Map<HistoryTable, Instant> due = new EnumMap<>(HistoryTable.class);
     private final Map<String, Long> sizes = new ConcurrentHashMap<>();
 
@@ -64,12 +67,15 @@ public final class Retention {
 
     /**
      * @param policy tells whose sessions count toward a quota; those are kept
+     * @param activeOfPair whether the database has this host's clock, and a standby has another
      */
     public Retention(
             WritableCopy copy,
             CapacitySettings settings,
             Supplier<Optional<Policy>> policy,
-            Clock clock) {
+            Clock clock,
+            BooleanSupplier activeOfPair) {
+        this.activeOfPair = activeOfPair;
         this.copy = copy;
         this.settings = settings;
         this.policy = policy;
@@ -79,6 +85,12 @@ public final class Retention {
     /** Does the work that is due. For one thread. */
     public void run() {
         Instant now = clock.instant();
+        long nanos = System.nanoTime();
+        if (probation.hasJumped(now, nanos)) {
+            due.clear();
+            measureAt = now;
+        }
+        boolean mayDelete = !activeOfPair.getAsBoolean() || probation.isOver(nanos);
         try {
             connection = copy.connection();
             if (!now.isBefore(measureAt)) {
@@ -87,7 +99,7 @@ public final class Retention {
                 measureAt = now.plus(INTERVAL);
             }
             for (HistoryTable table : settings.retentionDays().keySet()) {
-                if (!now.isBefore(due.getOrDefault(table, now))) {
+                if (mayDelete && !now.isBefore(due.getOrDefault(table, now))) {
                     Duration pause = deleteBatch(table, now);
                     connection.commit();
                     due.put(table, now.plus(pause));

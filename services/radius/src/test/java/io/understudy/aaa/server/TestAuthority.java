@@ -35,7 +35,7 @@ final class TestAuthority {
         make(file, subject, "CA:FALSE", List.of());
         run(
                 List.of(
-                        "openssl x509 -in %1$s.pem -out %1$s.pem -clrext -days -1 -CA %2$s.pem -CAkey %2$s.key"
+                        "openssl x509 -in %1$s.pem -out %1$s.pem -clrext -days 0 -CA %2$s.pem -CAkey %2$s.key"
                                 .formatted(file, name)
                                 .split(" ")));
     }

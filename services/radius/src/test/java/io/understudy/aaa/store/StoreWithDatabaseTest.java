@@ -246,7 +246,8 @@ class StoreWithDatabaseTest {
                         RadiusTables.writable(postgres::place),
                         settings(lines),
                         () -> Optional.of(policy),
-                        Clock.systemUTC());
+                        Clock.systemUTC(),
+                        () -> false);
         retention.run();
         retention.run();
         retention.close();
