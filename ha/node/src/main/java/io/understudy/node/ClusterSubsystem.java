@@ -46,6 +46,7 @@ record ClusterSubsystem(
                 new Configurations(
                         peering::node,
                         peering.configuration(),
+                        peering.ledger(),
                         () -> witnesses(peering.heartbeat()));
         LeaseVotes leases = resources.add(LeaseVotes.of(node, context.data(), secret, peering));
         CastingService casting = resources.add(new CastingService(context.data(), peering, leases));

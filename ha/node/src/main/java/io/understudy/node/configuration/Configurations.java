@@ -19,6 +19,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.ledger.Ledger;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.view.ExplanationView.Sentence;
@@ -57,6 +58,7 @@ public final class Configurations {
 
     private final Supplier<NodeConfiguration> node;
     private final ReplicatedConfiguration replicated;
+    private final Ledger ledger;
     private final Supplier<Set<NodeName>> witnesses;
     private final PastConfigurations past = new PastConfigurations(Configurations::groups);
     private volatile ServiceChecks hosts;
@@ -83,7 +85,9 @@ public final class Configurations {
     public Configurations(
             Supplier<NodeConfiguration> node,
             ReplicatedConfiguration replicated,
+            Ledger ledger,
             Supplier<Set<NodeName>> witnesses) {
+        this.ledger = ledger;
         this.node = node;
         this.replicated = replicated;
         this.witnesses = witnesses;
@@ -192,7 +196,11 @@ public final class Configurations {
                         ? new EnabledServices.Result(written, List.of())
                         : EnabledServices.keep(before, written, surroundings(before));
         List<GroupConfiguration> wanted = completed.groups();
-        List<Problem> fixed = FixedParts.problems(before, wanted);
+        List<Problem> fixed = new ArrayList<>(FixedParts.problems(before, wanted));
+        // A rollback brings the removed instance itself back.
+        if (origin != Origin.ROLLBACK && current.isPresent()) {
+            fixed.addAll(ReusedNames.problems(before, wanted, ledger::read));
+        }
         if (!fixed.isEmpty()) {
             throw new InvalidConfigurationException(fixed);
         }
