@@ -10,6 +10,7 @@ import io.understudy.node.access.NodeAccess;
 import io.understudy.node.alarm.CheckRunner;
 import io.understudy.node.face.Node;
 import io.understudy.node.pairing.ClockCheck;
+import io.understudy.node.recovery.ConsentCheck;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
@@ -93,6 +94,11 @@ public final class NodeRuntime implements AutoCloseable {
                             "clocks",
                             ClockCheck.INTERVAL,
                             () -> ClockCheck.faults(node.name().value(), face().hosts().hosts()));
+            context.checks()
+                    .register(
+                            "consents",
+                            ConsentCheck.INTERVAL,
+                            () -> ConsentCheck.faults(recovery.recoveries()));
             cluster.start();
             // NODE_STARTED must precede the events of the recovery loops.
             history.events().started(ProductVersion.current());

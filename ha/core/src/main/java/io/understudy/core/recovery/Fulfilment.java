@@ -131,7 +131,7 @@ final class Fulfilment {
 
     /**
      * An accepted loss covers what the peer wrote before the request. It ends once the peer has
-     * renewed its lease since, or may have done so unseen.
+     * renewed its lease since, or may have done so unseen. Maintenance mode withdraws it.
      */
     static void endOutdatedConsent(Turn t) {
         Optional<Moment> asked =
@@ -142,7 +142,9 @@ final class Fulfilment {
             return;
         }
         LeaseState lease = t.s.lease;
-        if (lease.current().isHeldBy(t.peer())
+        if (Holding.handsOff(t)) {
+            t.conclude(Optional.of(Refusal.HELD));
+        } else if (lease.current().isHeldBy(t.peer())
                 && !lease.current().isFree()
                 && lease.since().isAfter(asked.get().plus(t.timers().renewEvery()))) {
             t.conclude(Optional.of(Refusal.HOLDER_LIVES));

@@ -269,6 +269,12 @@ public final class Situation implements Cloneable {
         return request.isPresent();
     }
 
+    /** Returns whether this standby waits to take over with an accepted loss. */
+    public boolean hasPendingConsent() {
+        return phase == Phase.STANDBY
+                && request.filter(one -> one.claims() && one.acceptLoss()).isPresent();
+    }
+
     /** Returns whether this node is to stop. */
     public boolean stopping() {
         return move.stopping();

@@ -1,6 +1,8 @@
 package io.understudy.core.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.lease.Lease;
@@ -9,6 +11,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.recovery.Phase;
+import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
 import java.time.Duration;
 import java.util.Optional;
@@ -61,6 +64,16 @@ class AcceptedLossConsentTest {
     @Test
     void itEndsWhenRenewalsCannotBeSeen() {
         readsForTwoSeconds(Optional.empty());
+        assertEquals(Phase.STANDBY, afterTheLeaseExpires());
+    }
+
+    @Test
+    void maintenanceModeWithdrawsIt() {
+        assertTrue(beta.hasPendingConsent());
+        Moment later = new Moment(Long.MAX_VALUE / 2);
+        beta.after(1, new Event.Hold(Optional.of(new Event.HoldTime(later, later))))
+                .after(1, new Event.Hold(Optional.empty()));
+        assertFalse(beta.hasPendingConsent());
         assertEquals(Phase.STANDBY, afterTheLeaseExpires());
     }
 }

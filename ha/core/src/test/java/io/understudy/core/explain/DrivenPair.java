@@ -187,4 +187,8 @@ final class DrivenPair {
     Evidence evidence() {
         return Evidence.of(recovery.settings(), situation, now);
     }
+
+    boolean hasPendingConsent() {
+        return situation.hasPendingConsent();
+    }
 }

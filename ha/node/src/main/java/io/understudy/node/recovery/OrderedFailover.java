@@ -1,5 +1,6 @@
 package io.understudy.node.recovery;
 
+import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.Obstacle;
@@ -45,6 +46,7 @@ public final class OrderedFailover {
     private final OperatorCommand command;
     private final Executor later;
     private final String id;
+    private final boolean peerWasHeard;
     private long pollsLeft;
 
     private OrderedFailover(
@@ -54,6 +56,7 @@ public final class OrderedFailover {
         this.command = command;
         this.later = CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS, timer);
         this.id = newOperation();
+        this.peerWasHeard = loop.situation().contact() == Contact.HEARD;
         Timers timers = loop.settings().timers();
         this.pollsLeft =
                 LEAST_WAIT.plus(timers.lease()).plus(timers.startLimit().multipliedBy(2)).toMillis()
@@ -77,6 +80,11 @@ public final class OrderedFailover {
         Situation now = loop.situation();
         if (now.phase() == Phase.ACTIVE) {
             conclude(now.degraded().map(reason -> Refusal.DID_NOT_SUCCEED));
+        } else if (now.phase() == Phase.STANDBY
+                && !peerWasHeard
+                && now.contact() == Contact.HEARD) {
+            // The operator's word was that the peer is off.
+            conclude(Optional.of(Refusal.HOLDER_LIVES));
         } else if (pollsLeft-- <= 0) {
             conclude(Optional.of(Refusal.TIMED_OUT));
         } else if (now.phase() == Phase.STANDBY
