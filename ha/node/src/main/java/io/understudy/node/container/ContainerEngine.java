@@ -130,7 +130,16 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
             arguments.add("--time=0");
         }
         arguments.add(container);
-        run(arguments, true);
+        try {
+            run(arguments, true);
+        } catch (PhrasedIOException e) {
+            if (!e.getMessage().matches(".*(unknown flag|rm --help).*")
+                    || !arguments.remove("--time=0")) {
+                throw e;
+            }
+            // Podman 3 lacks the option.
+            run(arguments, true);
+        }
     }
 
     /** Fetches an image from its registry. */
