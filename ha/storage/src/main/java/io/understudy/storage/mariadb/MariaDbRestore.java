@@ -136,10 +136,11 @@ public final class MariaDbRestore extends RestoredCopy {
                                         program(programs.client()),
                                         clientOptions(),
                                         "--binary-mode",
+                                        "--comments",
                                         "--max-allowed-packet=1G")));
         try {
             try (OutputStream in = client.getOutputStream()) {
-                decoder.getInputStream().transferTo(in);
+                DecodedLog.copyStatements(decoder.getInputStream(), in);
             } catch (IOException clientEnded) {
                 throw new DatabaseException(
                         Phrase.plain(MariaDbServer.lastError(log())), clientEnded);

@@ -37,6 +37,7 @@ final class ApplicationWorkload {
                     "SET time_zone = '+09:00'; INSERT INTO samples (at, v) WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 200) SELECT sysdate(6), concat('名字', uuid()) FROM n;",
                     "CREATE TABLE changes (id int, v double); CREATE TRIGGER changed AFTER UPDATE ON samples FOR EACH ROW INSERT INTO changes VALUES (new.id, rand()); UPDATE samples SET v = rand() LIMIT 70;",
                     "CREATE EVENT yearly ON SCHEDULE AT '2037-01-01' DO DELETE FROM changes; CREATE VIEW days AS SELECT DISTINCT date(at) FROM samples; FLUSH LOGS;",
+                    "CREATE PROCEDURE total() SELECT /* kept */ count(*)\n# also kept\nFROM changes; CREATE TABLE unfilled AS SELECT * FROM changes WHERE false;",
                     "CREATE TEMPORARY TABLE t AS SELECT * FROM changes; CREATE TABLE staged AS SELECT * FROM t; RENAME TABLE staged TO kept; OPTIMIZE TABLE samples; ALTER TABLE samples DROP PARTITION early;",
                     "XA START 'x'; INSERT INTO kept VALUES (0, 0); XA END 'x'; XA PREPARE 'x'; XA COMMIT 'x'; BEGIN; SAVEPOINT s; DELETE FROM kept; ROLLBACK TO s; UPDATE kept SET id = -id; COMMIT;",
                     "CREATE TABLE wide (id int PRIMARY KEY, v mediumtext); INSERT INTO wide SELECT id, repeat(md5(rand()), 4000) FROM samples; UPDATE wide JOIN kept ON kept.id = 0 SET wide.v = md5(wide.v), kept.v = 1;");
@@ -85,13 +86,18 @@ final class ApplicationWorkload {
                                 false),
                         new Step(upgrades.toString(), true)));
         if (!postgresql) {
+            // MySQL 8.4 lacks that mode, and its client takes no comment before DELIMITER.
+
             applications.add(
                     List.of(
                             new Step(
                                     use.formatted("cacti")
-                                            + read(
-                                                    UNPACKED.resolve(
-                                                            "cacti/usr/share/cacti/conf_templates/cacti.sql")),
+                                            + read(UNPACKED.resolve(
+                                                            "cacti/usr/share/cacti/conf_templates/cacti.sql"))
+                                                    .replaceFirst("(?s)^.*?DELIMITER", "DELIMITER")
+                                                    .replace(
+                                                            "NO_AUTO_CREATE_USER",
+                                                            "NO_ENGINE_SUBSTITUTION"),
                                     false)));
         }
         List<Iterator<Step>> turns = new ArrayList<>();

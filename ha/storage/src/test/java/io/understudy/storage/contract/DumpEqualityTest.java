@@ -152,7 +152,7 @@ class DumpEqualityTest {
             String errors =
                     isPostgresql()
                             ? "-Xq -v ON_ERROR_STOP=" + !step.mayFail()
-                            : step.mayFail() ? "--force" : "--batch";
+                            : step.mayFail() ? "--force" : "--comments";
             Installation.run(
                     command(client, server, errors + " app").redirectInput(script.toFile()));
         }
