@@ -22,8 +22,10 @@ final class MySqlDialect implements Dialect {
     private static final List<String> GTIDS =
             List.of("gtid_mode = ON", "enforce_gtid_consistency = ON", "skip_replica_start = ON");
 
-    @Override
-    public Programs programs() {
+    /** A clone leaves their rows out. A replay must substitute them as the live server did. */
+private static final String DISABLED_ENGINES = "disabled_storage_engines = MyISAM,ARCHIVE";
+
+@Override public Programs programs() {
         return new Programs("mysqld", "mysql", "mysqlbinlog", "mysqlcheck", "mysqld");
     }
 
@@ -76,8 +78,7 @@ final class MySqlDialect implements Dialect {
                 // Workers would keep the locks of a half-received transaction for a minute after a
                 // failover.
                 "replica_parallel_workers = 0",
-                // A clone leaves their rows out.
-                "disabled_storage_engines = MyISAM,ARCHIVE");
+                DISABLED_ENGINES);
     }
 
     @Override
@@ -86,7 +87,7 @@ final class MySqlDialect implements Dialect {
                         Stream.of(
                                 "[mysqld]",
                                 "skip_log_bin",
-                                "mysqlx = OFF",
+                                "mysqlx = OFF", DISABLED_ENGINES,
                                 "persisted_globals_load = OFF"),
                         GTIDS.stream())
                 .toList();
