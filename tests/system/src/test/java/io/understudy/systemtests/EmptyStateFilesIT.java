@@ -40,7 +40,6 @@ class EmptyStateFilesIT {
                         Files.setOwner(
                                 Files.createFile(file, PosixFilePermissions.asFileAttribute(mode)),
                                 owner);
-                        System.out.println("emptied " + data.relativize(file));
                     }
                 }
             }

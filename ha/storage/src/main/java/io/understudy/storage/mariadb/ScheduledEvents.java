@@ -39,7 +39,7 @@ record ScheduledEvents(Connections own) {
         List<Map<String, String>> events =
                 own.rows(
                         Connections.USUAL_LIMIT,
-                        "SELECT event_schema s, event_name n, definer d FROM information_schema.events WHERE status LIKE '%SIDE_DISABLED'");
+                        "SELECT event_schema s, event_name n, definer d,  collation_connection co FROM information_schema.events WHERE status LIKE '%SIDE_DISABLED'");
         List<String> disabled =
                 events.isEmpty() ? List.of() : own.column("SELECT name FROM " + TABLE);
         for (Map<String, String> event : events) {
@@ -51,8 +51,7 @@ record ScheduledEvents(Connections own) {
                             + (definer.endsWith("@")
                                     ? ""
                                     : "@" + Connections.literal(definer.substring(at + 1)));
-            own.execute(
-                    "SET sql_log_bin = 0",
+            String alter =
                     "ALTER DEFINER = %s EVENT %s.%s %s"
                             .formatted(
                                     account,
@@ -60,8 +59,14 @@ record ScheduledEvents(Connections own) {
                                     Connections.identifier(event.get("n")),
                                     disabled.contains(event.get("s") + "." + event.get("n"))
                                             ? "DISABLE"
-                                            : "ENABLE"),
-                    "SET sql_log_bin = 1");
+                                            : "ENABLE");
+            // The statement gives the event the collation of this session.
+            own.execute(
+                    "SET @collation = @@collation_connection",
+                    "SET sql_log_bin = 0,  collation_connection = %s"
+                            .formatted(Connections.literal(event.get("co"))),
+                    alter,
+                    "SET sql_log_bin = 1,  collation_connection = @collation");
         }
     }
 }

@@ -36,7 +36,7 @@ final class ApplicationWorkload {
                     "CREATE TABLE samples (id int AUTO_INCREMENT PRIMARY KEY, at timestamp(6) NULL, v text CHARACTER SET gbk) PARTITION BY RANGE (id) (PARTITION early VALUES LESS THAN (50), PARTITION late VALUES LESS THAN MAXVALUE);",
                     "SET time_zone = '+09:00'; INSERT INTO samples (at, v) WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 200) SELECT sysdate(6), concat('名字', uuid()) FROM n;",
                     "CREATE TABLE changes (id int, v double); CREATE TRIGGER changed AFTER UPDATE ON samples FOR EACH ROW INSERT INTO changes VALUES (new.id, rand()); UPDATE samples SET v = rand() LIMIT 70;",
-                    "CREATE EVENT yearly ON SCHEDULE AT '2037-01-01' DO DELETE FROM changes; CREATE VIEW days AS SELECT DISTINCT date(at) FROM samples; FLUSH LOGS;",
+                    "SET NAMES utf8mb4 COLLATE utf8mb4_unicode_ci; CREATE EVENT yearly ON SCHEDULE AT '2037-01-01' DO DELETE FROM changes; CREATE VIEW days AS SELECT DISTINCT date(at) FROM samples; FLUSH LOGS;",
                     "CREATE PROCEDURE total() SELECT /* kept */ count(*)\n# also kept\nFROM changes; CREATE TABLE unfilled AS SELECT * FROM changes WHERE false;",
                     "CREATE TEMPORARY TABLE t AS SELECT * FROM changes; CREATE TABLE staged AS SELECT * FROM t; RENAME TABLE staged TO kept; OPTIMIZE TABLE samples; ALTER TABLE samples DROP PARTITION early;",
                     "XA START 'x'; INSERT INTO kept VALUES (0, 0); XA END 'x'; XA PREPARE 'x'; XA COMMIT 'x'; BEGIN; SAVEPOINT s; DELETE FROM kept; ROLLBACK TO s; UPDATE kept SET id = -id; COMMIT;",
