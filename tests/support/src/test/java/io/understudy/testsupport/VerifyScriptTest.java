@@ -192,7 +192,7 @@ class VerifyScriptTest {
         add("SafeTest", "full\") @Tag(\"safety", "if (first) " + FAIL);
         write(
                 DURATIONS,
-                "a.ATest extended 1 1 0 0 0 0\na.RadiusTest extended 1 1 0 0 0 0\na.LongTest extended 9000 estimated\n");
+                "a.ATest extended 1 1 0 0 0 0\na.RadiusTest extended 1 1 0 0 0 0\na.LongTest extended 9000 9000 0 0 0 0\n");
         Path moved = write("services/radius/notes", "text");
         commit("2027-01-01T00:00:00");
         Files.move(moved, root.resolve("notes.md"));

@@ -30,7 +30,7 @@ final class Durations {
             String[] words = line.split(" ", 3);
             if (line.startsWith("#")) {
                 comments.add(line);
-            } else if (line.matches("\\S+ [a-z]+ \\d+(( \\d+){5}| estimated)")) {
+            } else if (line.matches("\\S+ [a-z]+ \\d+( \\d+){5}")) {
                 figures.put(words[0] + " " + words[1], words[2]);
             } else if (!line.isBlank()) {
                 throw new IllegalArgumentException(file + ": correct or delete the line " + line);
@@ -43,10 +43,7 @@ final class Durations {
         if (listed == null) {
             return tier == Tier.DEFAULT ? UNLISTED_DEFAULT : estimate(UNLISTED_SECONDS);
         }
-        List<String> words = List.of(listed.split(" "));
-        return words.size() == 2
-                ? estimate(Long.parseLong(words.get(0)))
-                : Cost.parse(words, SECOND);
+        return Cost.parse(List.of(listed.split(" ")), SECOND);
     }
 
     /** Until it is measured, a class counts as filling two cores. */
