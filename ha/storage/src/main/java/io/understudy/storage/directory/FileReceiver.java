@@ -84,6 +84,7 @@ final class FileReceiver {
         if (full || failure.isPresent()) {
             problem = failure.map(AttributeStore.Failure::reason);
         }
+        directory.roundReceived();
         incoming.confirmRound(failure.map(AttributeStore.Failure::path));
     }
 

@@ -141,7 +141,8 @@ final class FileSender implements Runnable {
         String origin = directory.state().open();
         if (Files.exists(directory.state().standbyMarker())) {
             FileTree tree = new FileTree(directory.state().root(), context.wall());
-            if (new StandbyChanges(directory.state(), tree, takeoverMillis).exist()) {
+            if (!directory.hasReceived()
+                    || new StandbyChanges(directory.state(), tree, takeoverMillis).exist()) {
                 origin = directory.state().renewOrigin();
             }
             Files.delete(directory.state().standbyMarker());

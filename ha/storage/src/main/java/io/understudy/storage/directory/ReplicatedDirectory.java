@@ -32,6 +32,7 @@ final class ReplicatedDirectory {
     private volatile FileSender sender;
     private volatile FileReceiver receiver;
     private FileReceiver lastReceiver;
+    private volatile boolean received;
     private final AtomicBoolean rebuildRequested = new AtomicBoolean();
 
     ReplicatedDirectory(FileContext context, DirectoryConfiguration configuration) {
@@ -123,6 +124,15 @@ final class ReplicatedDirectory {
     synchronized void requestRebuild() {
         rebuildRequested.set(true);
         stopReceiver();
+    }
+
+    void roundReceived() {
+        received = true;
+    }
+
+    /** Returns whether a round has arrived since this node started, perhaps from a snapshot. */
+    boolean hasReceived() {
+        return received;
     }
 
     boolean takeRebuildRequest() {

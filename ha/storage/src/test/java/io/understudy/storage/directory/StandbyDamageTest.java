@@ -47,4 +47,19 @@ class StandbyDamageTest extends FilePair {
         Trees.assertEqual(beta.root, alpha.root);
         assertEquals(kept, Trees.kept(alpha.root, "set-aside"));
     }
+
+    @Test
+    void aStandbyThatTakesOverFromASnapshotReplacesNoFileForGood() throws Exception {
+        alpha.files.stop();
+        Trees.sh(directory, "cp -a beta snapshot");
+        start(alpha, beta, 1);
+        change("echo newer > settings");
+        alpha.files.stop();
+        beta.close();
+        Trees.sh(directory, "rm -r beta && mv snapshot beta");
+        beta = new TestNode(directory.resolve("beta"), 0);
+        beta.peerPort = alpha.port();
+        start(beta, alpha, 2);
+        assertEquals("settings=newer", Trees.kept(alpha.root, "set-aside"));
+    }
 }
