@@ -124,8 +124,9 @@ public final class MariaDbRestore extends RestoredCopy {
                                         program(programs.binlog()),
                                         "--no-defaults",
                                         "--loose-skip-gtid-strict-mode",
-// Under its GTID, MySQL fails to replay CREATE TABLE ... SELECT.
-"--loose-skip-gtids",
+                                        // Under its GTID, MySQL fails to replay CREATE TABLE ...
+                                        // SELECT.
+                                        "--loose-skip-gtids",
                                         events.toString())));
         Process client =
                 children.pipe(

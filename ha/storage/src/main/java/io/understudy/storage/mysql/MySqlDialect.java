@@ -23,9 +23,10 @@ final class MySqlDialect implements Dialect {
             List.of("gtid_mode = ON", "enforce_gtid_consistency = ON", "skip_replica_start = ON");
 
     /** A clone leaves their rows out. A replay must substitute them as the live server did. */
-private static final String DISABLED_ENGINES = "disabled_storage_engines = MyISAM,ARCHIVE";
+    private static final String DISABLED_ENGINES = "disabled_storage_engines = MyISAM,ARCHIVE";
 
-@Override public Programs programs() {
+    @Override
+    public Programs programs() {
         return new Programs("mysqld", "mysql", "mysqlbinlog", "mysqlcheck", "mysqld");
     }
 
@@ -87,7 +88,8 @@ private static final String DISABLED_ENGINES = "disabled_storage_engines = MyISA
                         Stream.of(
                                 "[mysqld]",
                                 "skip_log_bin",
-                                "mysqlx = OFF", DISABLED_ENGINES,
+                                "mysqlx = OFF",
+                                DISABLED_ENGINES,
                                 "persisted_globals_load = OFF"),
                         GTIDS.stream())
                 .toList();
