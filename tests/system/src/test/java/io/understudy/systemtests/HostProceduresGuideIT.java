@@ -137,8 +137,6 @@ class HostProceduresGuideIT {
                                 .matcher(line)
                                 .replaceFirst("understudy join " + hosts.awaitCode(BETA));
                 assertTrue(hosts.type(BETA, "cat shown").contains(join), join);
-                // A Java of the host, which an update can replace; the bundled one it cannot.
-                hosts.type(host, "cp -a /usr/lib/understudy/runtime /usr/lib/jvm/site-java");
                 hosts.type(host, join);
             } else if (line.equals("reboot")) {
                 reboot(host);

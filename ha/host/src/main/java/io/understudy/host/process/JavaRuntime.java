@@ -25,10 +25,7 @@ public final class JavaRuntime {
     public static void launchWithoutHelper() {
         // FORK copies the page tables, which stalls a large JVM; Java 25 deprecates VFORK.
         String mechanism = Runtime.version().feature() < 25 ? "VFORK" : "FORK";
-        // No update replaces the bundled Java in the copy of a release.
-        String release = System.getenv("UNDERSTUDY_RELEASE");
-        boolean bundled = release != null && home().startsWith(release);
-        System.getProperties().putIfAbsent(LAUNCH_MECHANISM, bundled ? "POSIX_SPAWN" : mechanism);
+        System.getProperties().putIfAbsent(LAUNCH_MECHANISM, mechanism);
     }
 
     /** Returns the option that has the same effect on a JVM that this process starts. */
