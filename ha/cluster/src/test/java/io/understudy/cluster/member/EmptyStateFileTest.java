@@ -52,16 +52,19 @@ class EmptyStateFileTest {
     @Test
     void theMemberWorksAgainOrNamesTheFileAndTheCommand() throws IOException {
         try (ResourceStack others = new ResourceStack()) {
-            others.add(start(TestNodes.ALPHA));
-            others.add(start(TestNodes.WITNESS));
+            Peering alpha = others.add(start(TestNodes.ALPHA));
+            Peering witness = others.add(start(TestNodes.WITNESS));
             try (Peering beta = start(TestNodes.BETA)) {
-                eventually("its vote", beta::hasVoted);
+                // A new member cannot gain its vote while another one's register is damaged.
+                eventually(
+                        "all votes",
+                        () -> Stream.of(alpha, beta, witness).allMatch(Peering::hasVoted));
                 change(beta, "first");
                 change(beta, "second");
             }
             List<Path> files;
             try (Stream<Path> all = Files.walk(directory.resolve("beta"))) {
-                files = all.filter(Files::isRegularFile).toList();
+                files = all.filter(Files::isRegularFile).sorted().toList();
             }
             assertTrue(files.size() >= 4, files::toString);
             for (Path file : files) {

@@ -16,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** A database server as a site has it before its adoption, in a directory of the test. */
@@ -110,12 +112,24 @@ abstract class Installation {
     }
 
     static String run(ProcessBuilder command) throws Exception {
-        Process process = command.redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(command.command() + " failed: " + output);
+        Path file = Files.createTempFile("understudy-output", ".txt");
+        try {
+            Process process =
+                    command.redirectErrorStream(true).redirectOutput(file.toFile()).start();
+            // A commit waits for ever if the synchronous standby is gone.
+            boolean ended = process.waitFor(3, TimeUnit.MINUTES);
+            String output = new String(Files.readAllBytes(file), UTF_8);
+            if (!ended) {
+                process.destroyForcibly();
+                throw new TimeoutException(command.command() + " hung: " + output);
+            }
+            if (process.exitValue() != 0) {
+                throw new IOException(command.command() + " failed: " + output);
+            }
+            return output.strip();
+        } finally {
+            Files.delete(file);
         }
-        return output.strip();
     }
 
     /** Creates a key and its certificate in one file. */

@@ -2,12 +2,15 @@ package io.understudy.testsupport.runner;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A running {@link BatchMain}. */
 record BatchProcess(Batch batch, Results results, Path log, Process process, long startNanos) {
@@ -74,9 +77,17 @@ record BatchProcess(Batch batch, Results results, Path log, Process process, lon
         List<TestClass> left = classes.stream().filter(one -> !ended.contains(one.name())).toList();
         if (!left.isEmpty() || process.exitValue() != 0) {
             TestClass culprit = left.isEmpty() ? classes.get(classes.size() - 1) : left.get(0);
-            String cause = isOverdue() ? "hung" : "exited with " + process.exitValue();
+            String cause =
+                    isOverdue() ? "hung at " + lastTest() : "exited with " + process.exitValue();
             results.append("failed", culprit.name(), "its JVM", cause + "; see " + log);
         }
         return left.stream().skip(1).toList();
+    }
+
+    private String lastTest() throws IOException {
+        try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.startsWith("[INFO] "))
+                    .reduce("its start", (before, line) -> line);
+        }
     }
 }
