@@ -1,5 +1,6 @@
 package io.understudy.backup.cold;
 
+import io.understudy.backup.archive.RestoreRecord;
 import io.understudy.backup.cold.LiveRecord.Live;
 import io.understudy.backup.run.RunPart;
 import io.understudy.backup.set.Manifest;
@@ -125,7 +126,12 @@ final class RestoreWork {
     void load(RunPart part, Cold cold, SetFolder folder, SetId id, Word word) throws Exception {
         try (SetContent content = folder.content(cold.instance(), cold.name(), id, NEXT_BLOCK)) {
             refuse(refusal(cold, id, folder.origin(cold.instance(), cold.name(), id), word));
-
+            if (record.of(cold.instance(), cold.name()).equals(Live.UNKNOWN)
+                    && RestoreRecord.read(node.data()).isEmpty()) {
+                // From the first restore on, these two names are in use.
+                scratch(cold).claim(Beside.INCOMING);
+                scratch(cold).claim(Beside.PREVIOUS);
+            }
             tried(part, cold, folder, id, () -> load(part, cold, content, Beside.INCOMING));
         }
     }

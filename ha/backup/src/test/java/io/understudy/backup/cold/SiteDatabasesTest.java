@@ -48,7 +48,7 @@ class SiteDatabasesTest {
             scratch.claim(Beside.TRIAL);
             scratch.drop(Beside.TRIAL);
 
-            for (Beside which : List.of(Beside.TRIAL, Beside.DRILL)) {
+            for (Beside which : Beside.values()) {
                 server.run("x", "CREATE DATABASE IF NOT EXISTS " + which.of("x"));
                 server.run("x", "CREATE TABLE " + which.of("x") + ".orders (i INT)");
                 EngineException refused =

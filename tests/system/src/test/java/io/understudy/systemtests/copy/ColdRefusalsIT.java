@@ -212,7 +212,15 @@ class ColdRefusalsIT {
 
     private void aForeignSetIsRefused(ColdCluster other, String set) throws Exception {
         assertRefused(other, set, "another cluster");
-        // It does not hinder the cluster's own sets either.
+        String previous = DATABASE.name() + "_previous";
+        String reason = problem(other, Layout.ALPHA, other.backUp(Layout.INSTANCE, List.of()));
+        assertTrue(
+                reason.contains(previous) || reason.contains(DATABASE.name() + "_incoming"),
+                reason);
+        // The first cluster has left them, so this one does not know whose they are.
+        pair.at(Layout.BETA).drop(previous);
+        pair.at(Layout.BETA).drop(DATABASE.name() + "_incoming");
+        // The foreign set does not hinder the cluster's own.
         other.awaitDone(other.backUp(Layout.INSTANCE, List.of()), LIMIT);
         assertEquals(DATABASE.contents(pair, Layout.ALPHA), DATABASE.contents(pair, Layout.BETA));
     }
