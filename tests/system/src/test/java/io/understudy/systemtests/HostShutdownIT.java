@@ -34,7 +34,7 @@ class HostShutdownIT {
 
     private static final String UNIT =
             """
-            printf '[Service]\\nExecStart=/bin/sleep infinity\\n' > /etc/systemd/system/app.service
+            printf '[Service]\\nExecStart=/bin/sleep infinity\\nExecStop=/bin/sh -c "echo unit >>/root/stops"\\n' > /etc/systemd/system/app.service
             systemctl daemon-reload
             """;
 
@@ -56,6 +56,11 @@ class HostShutdownIT {
         JsonNode group = new YAMLMapper().readTree(file).get(0);
         ArrayNode services = group.withArray("/instances/0/services");
         services.addObject().put("name", "app").put("kind", "systemd").put("unit", "app.service");
+        group.withObject("/instances/0/hooks/before-stop")
+                .putArray("run")
+                .add("sh")
+                .add("-c")
+                .add("echo hook >>/root/stops");
         hosts.type(
                 ALPHA,
                 "cat > group.yaml <<'END'\n" + group + "\nEND\nunderstudy apply -f group.yaml");
@@ -116,6 +121,7 @@ class HostShutdownIT {
 
         powerOn(List.of(active));
         assertEquals(standby, site.awaitRedundancy());
+        assertEquals("hook\nunit", hosts.type(active, "tail -n 2 /root/stops").strip());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.understudy.node.service;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.Launch;
 import io.understudy.os.process.CommandResult;
+import io.understudy.os.process.SystemdUnitName;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
@@ -53,9 +54,14 @@ final class Systemctl {
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(program);
         command.addAll(arguments);
+        return run("systemctl " + String.join(" ", arguments), command, limit);
+    }
+
+    private CommandResult run(String name, List<String> command, Duration limit)
+            throws IOException, InterruptedException {
         return children.run(
                 new Launch(
-                        "systemctl " + String.join(" ", arguments),
+                        name,
                         command,
                         Map.of("LC_ALL", "C"),
                         true,
@@ -158,5 +164,51 @@ final class Systemctl {
 
     private Path dropIn(String unit) {
         return runtime.resolve(unit + ".d").resolve(DROP_IN);
+    }
+
+    /**
+     * Leaves it to this node to stop a unit at a shutdown. systemd waits for a transient unit that
+     * ends with this process. Ordering the unit before the node's own could create a cycle.
+     *
+     * @return whether {@link #releaseShutdown} is needed
+     */
+    boolean delayShutdown(String unit, Duration limit) throws IOException, InterruptedException {
+        if (SystemdUnitName.ofThisProcess().isEmpty()) {
+            return false;
+        }
+        CommandResult result =
+                run(
+                        "systemd-run",
+                        List.of(
+                                "systemd-run",
+                                "--no-ask-password",
+                                "--collect",
+                                "--unit=" + delayUnit(unit),
+                                "--description=Understudy stops " + unit + " at shutdown",
+                                "--property=After=" + unit,
+                                "--property=KillSignal=SIGCONT",
+                                "tail",
+                                "--pid=" + ProcessHandle.current().pid(),
+                                "-f",
+                                "/dev/null"),
+                        limit);
+        if (!result.succeeded()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "at a shutdown, systemd stops {0} before the switchover: {1}",
+                    unit,
+                    result.lastLine());
+        }
+        return result.succeeded();
+    }
+
+    void releaseShutdown(String unit, Duration limit) throws IOException, InterruptedException {
+        run(List.of("kill", delayUnit(unit)), limit);
+    }
+
+    private static String delayUnit(String unit) {
+        return "understudy-order-"
+                + unit.replace('@', '-').replaceFirst("\\.service$", "")
+                + ".service";
     }
 }

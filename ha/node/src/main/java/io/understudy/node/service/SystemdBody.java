@@ -4,6 +4,7 @@ import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.process.ControlGroup;
+import io.understudy.host.systemd.OwnUnit;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
@@ -33,6 +34,7 @@ final class SystemdBody implements ServiceBody {
     private volatile Optional<ControlGroup> group = Optional.empty();
     private volatile SystemdUnit seen;
     private volatile boolean touched;
+    private volatile boolean delaysShutdown;
 
     SystemdBody(
             ServiceConfiguration service,
@@ -75,6 +77,9 @@ final class SystemdBody implements ServiceBody {
         if (isHollow()) {
             end(timers.stopLimit(), seen.triggers());
             throw new PhrasedIOException(seen.hollow());
+        }
+        if (!delaysShutdown) {
+            delaysShutdown = systemctl.delayShutdown(unit, ASK_LIMIT);
         }
     }
 
@@ -131,12 +136,19 @@ final class SystemdBody implements ServiceBody {
         group.ifPresent(commands::letGo);
         group = Optional.empty();
         systemctl.allowRestart(unit);
+        if (delaysShutdown) {
+            delaysShutdown = false;
+            systemctl.releaseShutdown(unit, ASK_LIMIT);
+        }
     }
 
     private void end(Duration limit, List<String> triggers)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("stop", unit));
         command.addAll(triggers);
+        if (delaysShutdown && OwnUnit.isHostShuttingDown()) {
+            command.add("--job-mode=ignore-dependencies");
+        }
         CommandResult result = systemctl.run(command, limit);
         if (!result.succeeded()) {
             systemctl.run(List.of("kill", "--signal=SIGKILL", unit), ASK_LIMIT);
