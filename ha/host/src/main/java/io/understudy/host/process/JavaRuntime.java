@@ -25,7 +25,21 @@ public final class JavaRuntime {
     public static void launchWithoutHelper() {
         // FORK copies the page tables, which stalls a large JVM; Java 25 deprecates VFORK.
         String mechanism = Runtime.version().feature() < 25 ? "VFORK" : "FORK";
+        // No update replaces the bundled Java in the copy of a release.
+        String release = System.getenv("UNDERSTUDY_RELEASE");
+        if (release != null && home().startsWith(release) && forbidsOvercommit()) {
+            mechanism = "POSIX_SPAWN";
+        }
         System.getProperties().putIfAbsent(LAUNCH_MECHANISM, mechanism);
+    }
+
+    /** Then FORK fails unless the JVM's memory is free a second time. */
+    private static boolean forbidsOvercommit() {
+        try {
+            return Files.readString(Path.of("/proc/sys/vm/overcommit_memory")).startsWith("2");
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** Returns the option that has the same effect on a JVM that this process starts. */
