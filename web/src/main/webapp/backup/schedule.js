@@ -15,6 +15,8 @@ import { MIN_LENGTH, mismatch } from "./passphrase.js";
  */
 
 const FORM = "backup-schedule";
+/** The server adds it to a new schedule. */
+const DEFAULT_DRILL = "0 4 * * sun";
 const FIELDS = ["schedule", "directory", "keep", "passphrase", "repeat", "offSite", "rcloneConfig", "offSiteKeep", "pointInTime", "drill", "compare"];
 
 /** @type {Record<string, string>} The frequencies, each with the value that it starts with. */
@@ -69,6 +71,7 @@ export class ScheduleForm {
   get #values() {
     const { schedule = "off", offSite = "off", ...others } = this.stored ?? {};
     const texts = Object.fromEntries(Object.entries(others).map(([name, value]) => [name, String(value)]));
+    if (schedule === "off" && (this.#edits.frequency ?? "off") !== "off") texts.drill = DEFAULT_DRILL;
     return { ...texts, ...parse(schedule), offSite: offSite === "off" ? "" : offSite, ...this.#edits };
   }
 
