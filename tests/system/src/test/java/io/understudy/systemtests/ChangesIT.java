@@ -108,6 +108,28 @@ class ChangesIT {
     }
 
     @Test
+    @Order(3)
+    void aNewInstanceWithARemovedOnesNameGetsAnEmptyDatabase(Cluster cluster) throws IOException {
+        cluster.apply(group(cluster, ""));
+        awaitProtected(cluster, Layout.ALPHA);
+        assertEquals(3, database(cluster, SCRIPT, Layout.NODES).write(3));
+        for (int round = 0; round < 2; round++) {
+            cluster.apply(Files.readString(cluster.layout().groupFile()));
+            Await.until(
+                    "the copies are set aside",
+                    LIMIT,
+                    () ->
+                            Layout.NODES.stream()
+                                    .noneMatch(node -> Files.exists(home(cluster, node, SCRIPT))));
+            cluster.apply(group(cluster, ""));
+            awaitProtected(cluster, Layout.ALPHA);
+            if (round == 0) {
+                assertEquals(1, database(cluster, SCRIPT, Layout.NODES).write(1));
+            }
+        }
+    }
+
+    @Test
     @Order(4)
     void rollbackKeepsAnEnabledServiceAndEveryStepIsAudited(Cluster cluster) throws IOException {
         cluster.awaitNormal();

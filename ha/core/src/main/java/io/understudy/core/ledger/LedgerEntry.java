@@ -146,4 +146,9 @@ public record LedgerEntry(
                 nodes,
                 lossEpoch);
     }
+
+    /** Returns whether this entry only replaces that of a removed instance of the same name. */
+    public boolean neverRan() {
+        return reason == Reason.INITIALIZATION;
+    }
 }

@@ -259,7 +259,7 @@ final class Claiming {
     }
 
     private static Reason reason(Turn t, Optional<LedgerEntry> before) {
-        if (before.isEmpty()) {
+        if (before.map(LedgerEntry::neverRan).orElse(true)) {
             return Reason.NORMAL;
         }
         LedgerEntry entry = before.get();

@@ -118,7 +118,9 @@ final class LedgerState extends Situation.Part {
     void grant(NodeName self) {
         granted = true;
         // A first tenure that ended before its databases were created leaves that to the next.
-        fresh = ledger.map(entry -> fresh && entry.writer().equals(self)).orElse(true);
+        fresh =
+                ledger.map(entry -> (fresh || entry.neverRan()) && entry.writer().equals(self))
+                        .orElse(true);
         inSyncBefore = ledger.map(LedgerEntry::inSync).orElse(Set.of(self));
     }
 

@@ -90,7 +90,7 @@ final class Copy {
         };
     }
 
-    /** What a comparison of histories with a reachable peer finds. */
+    /** Returns whether a reachable peer has a newer history. */
     boolean isBehindPeer() {
         Copy other = node.peerNode().copy;
         return setBack && node.contact == Contact.HEARD && !content.containsAll(other.content);

@@ -240,6 +240,9 @@ public final class Configurations {
             boolean commands = !OrdinaryChange.of(before, after);
             return new ApplyView(version(), false, differences, notices, interrupts, commands);
         }
+        if (origin != Origin.ROLLBACK && current.isPresent()) {
+            ReusedNames.reset(before, wanted, ledger);
+        }
         return put(current, after, differences, notices, by);
     }
 

@@ -6,6 +6,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.RenewalOrder;
 import io.understudy.core.ledger.Ledger;
+import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
@@ -334,7 +335,7 @@ public final class InstanceLoop implements AutoCloseable {
      * disk has to know that they are still to come, in case the node dies in between.
      */
     private CompletionStage<Ledger.Claim> beforeFirstEntry(Ledger.Claim claim) {
-        if (!claim.granted() || claim.newest().isPresent()) {
+        if (!claim.granted() || !claim.newest().map(LedgerEntry::neverRan).orElse(true)) {
             return CompletableFuture.completedFuture(claim);
         }
         return CompletableFuture.supplyAsync(
