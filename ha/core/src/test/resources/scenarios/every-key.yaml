@@ -80,6 +80,7 @@
         before-stop: { run: [/dns, remove], limit: 5s }
         after-stop: { run: [/dns, remove], limit: 5s }
       on-lease-loss: kill
+      during-move: refuse
       databases:
         - name: both
           engine: postgresql

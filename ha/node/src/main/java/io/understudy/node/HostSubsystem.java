@@ -10,6 +10,7 @@ import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
 import io.understudy.node.alarm.AlarmChecks;
+import io.understudy.node.clients.ClientConnections;
 import io.understudy.node.configuration.FeatureChecks;
 import io.understudy.node.configuration.LinkNotices;
 import io.understudy.node.container.ContainerAlarms;
@@ -117,6 +118,10 @@ record HostSubsystem(
                                 containers,
                                 cluster.server(),
                                 cluster.client()));
+        ClientConnections clients =
+                resources.add(
+                        new ClientConnections(cluster.server(), cluster.client(), context.nanos()));
+        context.checks().register("client-connections", CHECK_INTERVAL, clients::faults);
         Instances instances =
                 new Instances(
                         node,
@@ -140,7 +145,8 @@ record HostSubsystem(
                                 context.nanos()),
                         HostHealth.start(spawner, healthThread),
                         publishThreads,
-                        containers);
+                        containers,
+                        clients);
         PublishChecks publishing =
                 new PublishChecks(
                         new Publishers(node, instances.hooks(node.name()), publishThreads),

@@ -98,6 +98,7 @@ class PeerProtocolTest {
                                 "call /alarms",
                                 "call /availability/hosts",
                                 "call /availability/services",
+                                "call /clients/connections",
                                 "call /configuration/features",
                                 "call /member/release",
                                 "call /member/restart",

@@ -8,6 +8,8 @@ import java.io.IOException;
 /** The kernel's sockets that Java has no class for: netlink and raw packets. */
 public interface Sockets extends Library {
 
+    int AF_INET = 2;
+    int AF_INET6 = 10;
     int AF_NETLINK = 16;
     int AF_PACKET = 17;
     int SOCK_RAW = 3;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.core.address.WireReport;
 import io.understudy.core.config.address.VirtualAddress;
+import io.understudy.core.config.group.DuringMove;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.time.Moment;
@@ -223,8 +224,10 @@ public final class GuardLink implements AutoCloseable {
      *
      * @param addresses at least one
      */
-    public void addresses(InstanceName instance, List<VirtualAddress> addresses) {
-        send("addresses " + instance + " " + list(addresses));
+    public void addresses(
+            InstanceName instance, List<VirtualAddress> addresses, DuringMove duringMove) {
+        boolean refuse = duringMove == DuringMove.REFUSE && leases.isPresent();
+        send("addresses " + instance + " " + list(addresses) + (refuse ? " refuse" : ""));
     }
 
     /** The instance's addresses are to go at once. */

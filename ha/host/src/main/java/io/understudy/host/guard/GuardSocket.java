@@ -1,6 +1,7 @@
 package io.understudy.host.guard;
 
 import io.understudy.core.address.WireReport;
+import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
@@ -47,7 +48,7 @@ import java.util.stream.Stream;
  * group INSTANCE NAME KIND                 an enclosure: what lives in it is a child; NAME: the
  *                                          directory of a control group, or a mark
  * ungroup NAME
- * addresses INSTANCE ADDRESS/PREFIX@DEVICE,...   to be here while the lease holds
+ * addresses INSTANCE ADDRESS/PREFIX@DEVICE,... [refuse]   to be here while the lease holds
  * noaddresses INSTANCE
  * announce INSTANCE                        its addresses again, at once
  * probe ADDRESS/PREFIX@DEVICE,...          they are about to come: ask the wire who has them
@@ -223,9 +224,18 @@ public final class GuardSocket implements AutoCloseable {
             case "gone/1" -> guard.gone(Long.parseLong(words[1]));
             case "group/3" ->
                     guard.group(InstanceName.of(words[1]), words[2], ChildKind.of(words[3]));
-            case "addresses/2" -> {
+            case "addresses/2", "addresses/3" -> {
+                InstanceName instance = InstanceName.of(words[1]);
                 List<VirtualAddress> wanted = addresses(words[2]);
-                guard.noted(() -> guard.addresses().serve(InstanceName.of(words[1]), wanted));
+                List<IpAddress> refusing =
+                        words.length > 3
+                                ? wanted.stream().map(VirtualAddress::address).toList()
+                                : List.of();
+                guard.noted(
+                        () -> {
+                            guard.ports().refuseNew(instance, refusing);
+                            guard.addresses().serve(instance, wanted);
+                        });
             }
             case "noaddresses/1" ->
                     guard.noted(

@@ -29,6 +29,7 @@ public final class HostPorts {
     public static void clear(String node) {
         try (PortKernel kernel = kernel(node)) {
             kernel.clear();
+            ConnectionHold.clear(node);
         } catch (IOException e) {
             // Who may not change rules has left none.
             LOG.log(System.Logger.Level.DEBUG, "clearing ports", e);
@@ -55,7 +56,7 @@ public final class HostPorts {
         }
 
         @Override
-        public void refuse(Map<IpAddress, Long> millis) throws IOException {
+        public void refuse(Map<IpAddress, Long> millis, Set<IpAddress> alsoNew) throws IOException {
             throw new IOException(why);
         }
 

@@ -2,20 +2,21 @@ package io.understudy.host.port;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.VirtualAddress;
+import io.understudy.core.instance.InstanceName;
 import io.understudy.host.address.AddressMoves;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
- * Refuses connections to addresses that have just left this host, until their clients have learned
- * where they are. A host drops what is sent to an address that it does not have, and who begins a
- * connection then hears nothing and asks again after a second (RFC 6298, section 2): longer than a
- * whole move takes. Who is refused tries again at once.
- *
- * <p>Not more than a help: where the kernel refuses it, clients wait that second.
+ * Resets the connections to addresses that have just left this host, until their clients have
+ * learned where they are. A new connection gets no answer, and is tried again after a second (RFC
+ * 6298, section 2), unless its instance has {@code during-move: refuse}.
  */
 final class LeftAddresses implements AddressMoves {
 
@@ -32,6 +33,7 @@ final class LeftAddresses implements AddressMoves {
     private final PortKernel kernel;
     private final LongSupplier nanos;
     private final Map<IpAddress, Long> until = new HashMap<>();
+    private final Map<InstanceName, List<IpAddress>> refusing = new HashMap<>();
     private boolean supported = true;
     private boolean due;
     private boolean complained;
@@ -47,14 +49,14 @@ final class LeftAddresses implements AddressMoves {
      */
     void probe() {
         try {
-            kernel.refuse(Map.of());
+            kernel.refuse(Map.of(), Set.of());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "this process cannot use nf_tables", e);
             return;
         }
         try {
-            kernel.refuse(Map.of(NOBODY, 1L));
-            kernel.refuse(Map.of());
+            kernel.refuse(Map.of(NOBODY, 1L), Set.of());
+            kernel.refuse(Map.of(), Set.of());
         } catch (IOException e) {
             supported = false;
             LOG.log(
@@ -97,7 +99,9 @@ final class LeftAddresses implements AddressMoves {
         Map<IpAddress, Long> millis = new HashMap<>();
         until.forEach((address, end) -> millis.put(address, (end - now) / MILLI));
         try {
-            kernel.refuse(millis);
+            kernel.refuse(
+                    millis,
+                    refusing.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
         } catch (IOException e) {
             System.Logger.Level level =
                     complained ? System.Logger.Level.DEBUG : System.Logger.Level.INFO;
@@ -116,6 +120,14 @@ final class LeftAddresses implements AddressMoves {
         if (!until.isEmpty()) {
             until.clear();
             tell();
+        }
+    }
+
+    void refuseNew(InstanceName instance, List<IpAddress> addresses) {
+        if (addresses.isEmpty()) {
+            refusing.remove(instance);
+        } else {
+            refusing.put(instance, addresses);
         }
     }
 }

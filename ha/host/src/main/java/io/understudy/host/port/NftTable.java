@@ -28,6 +28,7 @@ final class NftTable implements AutoCloseable {
     static final int ARP_OUTPUT = 1;
 
     static final int META_IIF = 4;
+    static final int META_OIF = 5;
     static final int META_NFPROTO = 15;
     static final int META_L4PROTO = 16;
     static final int NETWORK_HEADER = 1;
@@ -36,6 +37,11 @@ final class NftTable implements AutoCloseable {
     static final int ACCEPT = 1;
     static final byte TCP = 6;
     static final byte UDP = 17;
+
+    static final int LOOPBACK = 1;
+    static final byte SYN = 0x02;
+    static final byte RST = 0x04;
+    static final byte ACK = 0x10;
 
     private static final int NETFILTER = 12;
     private static final int NEW_TABLE = 0;
@@ -204,6 +210,27 @@ final class NftTable implements AutoCloseable {
     /** Goes on where that of the packet has this value. */
     static void matches(NetlinkBatch batch, int meta, byte... value) {
         expression(batch, "meta").number(1, 1).number(2, meta).end().end();
+        equalTo(batch, value);
+    }
+
+    /** Goes on for a TCP segment that has exactly these of the flags SYN, RST and ACK. */
+    static void tcpFlags(NetlinkBatch batch, int flags) {
+        matches(batch, META_L4PROTO, TCP);
+        read(batch, TRANSPORT_HEADER, 13, 1);
+        expression(batch, "bitwise").number(1, 1).number(2, 1).number(3, 1);
+        batch.nest(4)
+                .raw(1, (byte) (SYN | RST | ACK))
+                .end()
+                .nest(5)
+                .raw(1, (byte) 0)
+                .end()
+                .end()
+                .end();
+        equalTo(batch, (byte) flags);
+    }
+
+    /** Goes on if the bytes that were read have this value. */
+    static void equalTo(NetlinkBatch batch, byte... value) {
         expression(batch, "cmp").number(1, 1).number(2, 0).nest(3).raw(1, value).end().end().end();
     }
 

@@ -20,6 +20,7 @@ import io.understudy.host.address.Sockets;
 import io.understudy.host.port.NftTable.Element;
 import io.understudy.host.port.NftTable.Kind;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +44,8 @@ import java.util.Set;
  * set left4 { type ipv4_addr; flags timeout }
  * set left6 { type ipv6_addr; flags timeout }
  * chain all { type filter hook prerouting priority -10; policy accept;
+ *     ip daddr @held4 tcp flags syn drop
+ *     ip6 daddr @held6 tcp flags syn drop
  *     meta l4proto tcp ip daddr @left4 reject with tcp reset
  *     meta l4proto tcp ip6 daddr @left6 reject with tcp reset }
  * </pre>
@@ -50,7 +53,7 @@ import java.util.Set;
 final class Nftables implements PortKernel {
 
     private static final String GUARDED = "guarded";
-    private static final int LOOPBACK = 1;
+
     private static final String OPEN = "open";
     private static final String CHAIN = "all";
     private static final int BEFORE_OTHERS = -10;
@@ -85,7 +88,7 @@ final class Nftables implements PortKernel {
         ports.fill(batch, GUARDED, guarded.stream().map(port -> element(port, 0)).toList());
         ports.chain(batch, CHAIN, INPUT, BEFORE_OTHERS);
         ports.rule(batch, CHAIN);
-        NftTable.matches(batch, META_IIF, NftTable.native32(LOOPBACK));
+        NftTable.matches(batch, META_IIF, NftTable.native32(NftTable.LOOPBACK));
         NftTable.verdict(batch, ACCEPT);
         batch.end();
         ports.rule(batch, CHAIN);
@@ -124,27 +127,35 @@ final class Nftables implements PortKernel {
     }
 
     @Override
-    public void refuse(Map<IpAddress, Long> millis) throws IOException {
+    public void refuse(Map<IpAddress, Long> millis, Set<IpAddress> alsoNew) throws IOException {
         NetlinkBatch batch = left.begin();
         left.remove(batch);
         if (!millis.isEmpty()) {
             left.create(batch);
             left.chain(batch, CHAIN, PREROUTING, BEFORE_OTHERS);
-            // Where in a header the address is that a packet is sent to: RFC 791, RFC 8200.
-            refuse(batch, "left4", Kind.IPV4, IPV4, 16, 1, millis);
-            refuse(batch, "left6", Kind.IPV6, IPV6, 24, 2, millis);
+
+            Map<IpAddress, Long> held = new HashMap<>(millis);
+            held.keySet().removeAll(alsoNew);
+            for (Kind kind : List.of(Kind.IPV4, Kind.IPV6)) {
+                sentTo(batch, "held", kind, 10, held);
+                NftTable.tcpFlags(batch, NftTable.SYN);
+                NftTable.verdict(batch, DROP);
+                batch.end();
+                sentTo(batch, "left", kind, 20, millis);
+                NftTable.matches(batch, META_L4PROTO, TCP);
+                NftTable.reset(batch);
+                batch.end();
+            }
         }
         left.carryOut(batch);
     }
 
-    private void refuse(
-            NetlinkBatch batch,
-            String set,
-            Kind kind,
-            byte family,
-            int offset,
-            int id,
-            Map<IpAddress, Long> millis) {
+    /** Begins a rule for the packets to these addresses, which it puts into a set. */
+    private void sentTo(
+            NetlinkBatch batch, String name, Kind kind, int firstId, Map<IpAddress, Long> millis) {
+        int version = kind.equals(Kind.IPV6) ? 6 : 4;
+        String set = name + version;
+        int id = firstId + version;
         List<Element> elements =
                 millis.entrySet().stream()
                         .map(e -> new Element(e.getKey().bytes(), e.getValue()))
@@ -153,12 +164,10 @@ final class Nftables implements PortKernel {
         left.set(batch, set, kind, true, id);
         left.fill(batch, set, elements);
         left.rule(batch, CHAIN);
-        NftTable.matches(batch, META_NFPROTO, family);
-        NftTable.matches(batch, META_L4PROTO, TCP);
-        NftTable.read(batch, NETWORK_HEADER, offset, kind.bytes());
+        NftTable.matches(batch, META_NFPROTO, version == 6 ? IPV6 : IPV4);
+        // The destination's offset in the header: RFC 8200, RFC 791.
+        NftTable.read(batch, NETWORK_HEADER, version == 6 ? 24 : 16, kind.bytes());
         NftTable.lookup(batch, set, id, true);
-        NftTable.reset(batch);
-        batch.end();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.understudy.host.port;
 
+import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.address.AddressMoves;
 import java.io.IOException;
@@ -73,6 +74,11 @@ public final class PortGate implements AutoCloseable {
     /** Has connections to addresses that have just left refused now, not at the next tick. */
     public void refuseLeft() {
         left.tick();
+    }
+
+    /** Sets the addresses of an instance whose new connections are refused once they have left. */
+    public void refuseNew(InstanceName instance, List<IpAddress> addresses) {
+        left.refuseNew(instance, addresses);
     }
 
     /** Returns what refuses connections to addresses that have left; for the same thread. */

@@ -30,9 +30,10 @@ interface PortKernel extends AutoCloseable {
      * so long; to no others.
      *
      * @param millis by address, each at least 1
+     * @param alsoNew the addresses whose new connections are refused too; those of others wait
      * @throws IOException if it is refused: cause; then everything is as before
      */
-    void refuse(Map<IpAddress, Long> millis) throws IOException;
+    void refuse(Map<IpAddress, Long> millis, Set<IpAddress> alsoNew) throws IOException;
 
     /**
      * Removes all of that: everything is as if nothing was ever guarded.

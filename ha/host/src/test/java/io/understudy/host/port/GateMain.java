@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Listens at ports and guards all but the last, where a test can stop it. Reads one letter at a
  * time: l begins to renew a lease of 1 s, e ends it, c closes the gate; d says that addresses have
- * left, a that they come again.
+ * left, a that they come again, r that they refuse new connections.
  */
 final class GateMain {
 
@@ -44,7 +44,9 @@ final class GateMain {
             if (System.in.available() > 0) {
                 int letter = System.in.read();
                 renewing = letter == 'l' || renewing && letter != 'e';
-                if (letter == 'e') {
+                if (letter == 'r') {
+                    gate.refuseNew(nms, LEFT.stream().map(VirtualAddress::address).toList());
+                } else if (letter == 'e') {
                     until = System.nanoTime();
                 } else if (letter == 'd') {
                     LEFT.forEach(gate.departures()::left);

@@ -32,7 +32,8 @@ class LeftAddressesTest {
                         public void open(Map<Integer, Long> millis) {}
 
                         @Override
-                        public void refuse(Map<IpAddress, Long> millis) throws IOException {
+                        public void refuse(Map<IpAddress, Long> millis, Set<IpAddress> alsoNew)
+                                throws IOException {
                             if (refuses) {
                                 throw new IOException("not permitted");
                             }

@@ -134,6 +134,14 @@ class NftablesTest {
         }
         say('d');
         for (VirtualAddress left : GateMain.LEFT) {
+            assertEquals(
+                    NO_ANSWER,
+                    connect(there, left.address().toString(), 8125),
+                    "by default it waits");
+        }
+        say('r');
+        say('d');
+        for (VirtualAddress left : GateMain.LEFT) {
             String address = left.address().toString();
             await(address + " is refused", () -> connect(there, address, 8125) == REFUSED);
         }

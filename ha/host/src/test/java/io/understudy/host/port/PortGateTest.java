@@ -51,7 +51,7 @@ class PortGateTest {
                 }
 
                 @Override
-                public void refuse(Map<IpAddress, Long> millis) {}
+                public void refuse(Map<IpAddress, Long> millis, Set<IpAddress> alsoNew) {}
 
                 @Override
                 public void clear() {

@@ -211,7 +211,7 @@ public final class VirtualAddresses {
                     Phrase.of(
                             "host.no-interface", String.join(", ", configured.get().addresses())));
         }
-        guard.addresses(instance, wanted);
+        guard.addresses(instance, wanted, configured.get().duringMove());
         List<VirtualAddress> missing = await(wanted, true);
         if (!missing.isEmpty()) {
             guard.noAddresses(instance);
@@ -245,7 +245,7 @@ public final class VirtualAddresses {
         if (wanted.isEmpty()) {
             guard.noAddresses(instance);
         } else {
-            guard.addresses(instance, wanted);
+            guard.addresses(instance, wanted, configured.get().duringMove());
         }
         Moment now = new Moment(nanos.getAsLong());
         here.keySet().retainAll(wanted);

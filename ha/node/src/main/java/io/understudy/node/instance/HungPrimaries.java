@@ -36,4 +36,8 @@ final class HungPrimaries {
     boolean contains(String database) {
         return hung.contains(database);
     }
+
+    boolean any() {
+        return !hung.isEmpty();
+    }
 }

@@ -28,6 +28,7 @@ import io.understudy.host.volume.VolumeWatch;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.address.AddressException;
 import io.understudy.node.address.VirtualAddresses;
+import io.understudy.node.clients.InstanceClients;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.publish.InstancePublisher;
 import io.understudy.node.publish.Publishers;
@@ -72,6 +73,9 @@ public final class InstanceParts implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(InstanceParts.class.getName());
     private static final Duration KILL_LIMIT = Duration.ofSeconds(5);
 
+    /** An application that saves its state at a stop would wait for its failed database. */
+    private static final Duration STOP_WITHOUT_DATABASE = Duration.ofSeconds(1);
+
     private final Instances made;
     private volatile InstanceConfiguration configured;
     private volatile Settings settings;
@@ -90,6 +94,7 @@ public final class InstanceParts implements AutoCloseable {
     private final StandbyContents contents;
     private final StandbyBacklog backlog;
     private final VirtualAddresses addresses;
+    private final InstanceClients clients;
     private final HookRunner hooks;
     private final InstancePublisher publisher;
     private volatile Optional<Epoch> coming = Optional.empty();
@@ -122,8 +127,11 @@ public final class InstanceParts implements AutoCloseable {
         }
         this.bodies = made.bodies(configured.name(), this::databaseAccess);
 
-        this.services = made.services(configured.running(RunsOn.ACTIVE), settings, bodies, changes);
-        this.onBoth = made.services(configured.running(RunsOn.BOTH), settings, bodies, changes);
+        this.clients = made.clients().add(this::instance, this::timers, this::services);
+        Consumer<ServiceFacts> listeners = changes.andThen(clients::serviceChanged);
+        this.services =
+                made.services(configured.running(RunsOn.ACTIVE), settings, bodies, listeners);
+        this.onBoth = made.services(configured.running(RunsOn.BOTH), settings, bodies, listeners);
         this.volumes = made.volumes(configured, settings.timers());
         this.copies = new StandbyCopies(engines, name -> made.upstream(this, name), copies);
         this.addresses = made.addresses(this::instance, settings.self());
@@ -271,6 +279,10 @@ public final class InstanceParts implements AutoCloseable {
 
     public VirtualAddresses addresses() {
         return addresses;
+    }
+
+    public InstanceClients clients() {
+        return clients;
     }
 
     public InstancePublisher publisher() {
@@ -476,7 +488,7 @@ public final class InstanceParts implements AutoCloseable {
         onBoth.configure(newer.running(RunsOn.BOTH), timers);
         begin();
         boolean otherAddresses = !newer.addresses().equals(before.addresses());
-        if (otherAddresses) {
+        if (otherAddresses || newer.duringMove() != before.duringMove()) {
             addresses.changed();
         }
         Optional<Member> former = partner;
@@ -548,7 +560,9 @@ public final class InstanceParts implements AutoCloseable {
             hooks.run(instance(), Hook.Moment.BEFORE_START, epoch);
         }
         // Before the services, which may listen at them.
+        clients.starting();
         addresses.take();
+        clients.arrived();
         publisher.started(epoch);
     }
 
@@ -593,13 +607,24 @@ public final class InstanceParts implements AutoCloseable {
                 }
             }
         }
-        StepOutcome outcome =
-                await(
-                        services.stopAll(StopMode.ORDERLY),
-                        settings.timers().stopLimit().plusSeconds(2));
+        boolean databaseLost = hung.any();
+        clients.stopping(
+                !databaseLost
+                        && services().stream()
+                                .noneMatch(
+                                        one ->
+                                                one.critical()
+                                                        && one.condition()
+                                                                == ServiceCondition.FAILED));
+        CompletionStage<Void> stopped = services.stopAll(StopMode.ORDERLY);
+        if (databaseLost && await(stopped, STOP_WITHOUT_DATABASE) != StepOutcome.DONE) {
+            stopped = services.stopAll(StopMode.KILL);
+        }
+        StepOutcome outcome = await(stopped, settings.timers().stopLimit().plusSeconds(2));
         // Databases end their connections themselves, which only reaches clients from where they
         // are connected to. Without that they wait until they lose patience.
         if (engines.isEmpty()) {
+            clients.left();
             addresses.drop();
             gone(epoch);
         }
@@ -678,6 +703,7 @@ public final class InstanceParts implements AutoCloseable {
             orderly &= result.orderly();
             complete &= !result.primary() || result.standbyHasAll();
         }
+        clients.left();
         addresses.drop();
         gone(epoch);
         if (!filesCopied) {
@@ -695,6 +721,7 @@ public final class InstanceParts implements AutoCloseable {
 
     private StepOutcome freeze() throws InterruptedException {
         frozen = true;
+        clients.left();
         publisher.frozen();
         boolean fit = services.freeze();
         if (!made.guard().orElseThrow().freeze(configured.name()) || !fit) {
@@ -720,6 +747,7 @@ public final class InstanceParts implements AutoCloseable {
     private StepOutcome kill(Epoch epoch) throws Exception {
         made.guard().ifPresent(guard -> guard.discard(configured.name()));
         resuming = false;
+        clients.left();
         addresses.drop();
         CompletionStage<Void> killed = services.stopAll(StopMode.KILL);
         files.stop();
@@ -753,6 +781,7 @@ public final class InstanceParts implements AutoCloseable {
 
     @Override
     public void close() {
+        clients.close();
         addresses.guardPorts(List.of());
         services.close();
         onBoth.close();

@@ -22,6 +22,7 @@ import io.understudy.host.volume.VolumeWatch;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.VirtualAddresses;
+import io.understudy.node.clients.ClientConnections;
 import io.understudy.node.container.ContainerMonitor;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.service.JdbcProber;
@@ -78,7 +79,8 @@ public record Instances(
         FileReplication files,
         HostHealth health,
         Executor publishing,
-        ContainerMonitor containers) {
+        ContainerMonitor containers,
+        ClientConnections clients) {
 
     /** Returns by which settings this node decides about an instance. */
     public static Settings settings(

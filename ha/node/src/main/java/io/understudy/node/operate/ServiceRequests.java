@@ -11,6 +11,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.view.LogSource;
 import io.understudy.host.volume.VolumeWatch;
+import io.understudy.node.clients.InstanceClients;
 import io.understudy.node.container.ContainerImages;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.Groups;
@@ -106,10 +107,11 @@ public record ServiceRequests(
                             "stopping-critical-service-would", service.name(), command.instance()),
                     Phrase.of("repeat-with-yes-rest"));
         }
-        begin(loop.parts().runner(service), command);
+        begin(loop.parts().runner(service), loop.parts().clients(), command);
     }
 
-    private void begin(ServiceRunner runner, ServiceRequest command) throws RefusedException {
+    private void begin(ServiceRunner runner, InstanceClients clients, ServiceRequest command)
+            throws RefusedException {
         String service = command.service();
         happenings.asked(
                 command.instance(), command.action().word() + " " + service, command.by(), "");
@@ -122,7 +124,7 @@ public record ServiceRequests(
                 }
             }
             case STOP -> watched(command, runner.stopByHand(service));
-            case RESTART -> watched(command, runner.restartByHand(service));
+            case RESTART -> watched(command, clients.restart(() -> runner.restartByHand(service)));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.understudy.core.config.change;
 
 import io.understudy.core.config.address.ConfiguredAddress;
+import io.understudy.core.config.group.DuringMove;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.ValidationContext;
@@ -22,6 +23,7 @@ public record FeatureUse(Feature feature, String field, String value) {
     /** Nodes exchange these names. */
     public enum Feature {
         CONTAINER,
+        DURING_MOVE,
         OTHER_NETWORK,
         PUBLISH,
         REPLICATION_TIMEOUT
@@ -41,6 +43,9 @@ public record FeatureUse(Feature feature, String field, String value) {
     private static void collect(
             InstanceConfiguration instance, ValidationContext cluster, List<FeatureUse> uses) {
         String prefix = instance.name() + ".";
+        if (instance.duringMove() != DuringMove.HOLD) {
+            uses.add(new FeatureUse(Feature.DURING_MOVE, prefix + "during-move", ""));
+        }
         if (!instance.publish().isEmpty()) {
             uses.add(new FeatureUse(Feature.PUBLISH, prefix + "publish", ""));
         }

@@ -46,9 +46,10 @@ public record InstanceConfiguration(
         Optional<CopyPlan> copies,
         List<DirectoryConfiguration> files,
         Optional<LeaseLoss> onLeaseLoss,
-        Publication publish) {
+        Publication publish,
+        DuringMove duringMove) {
 
-    /** Creates an instance with the defaults for {@code on-lease-loss} and {@code publish}. */
+    /** Creates an instance with the defaults for the remaining keys. */
     public InstanceConfiguration(
             InstanceName name,
             NodeName home,
@@ -72,7 +73,8 @@ public record InstanceConfiguration(
                 copies,
                 files,
                 Optional.empty(),
-                Publication.NONE);
+                Publication.NONE,
+                DuringMove.HOLD);
     }
 
     public InstanceConfiguration {
@@ -139,7 +141,8 @@ public record InstanceConfiguration(
                 copies,
                 files,
                 onLeaseLoss,
-                publish);
+                publish,
+                duringMove);
     }
 
     /** Returns whether the instance is standalone. */
@@ -164,7 +167,8 @@ public record InstanceConfiguration(
                 copies,
                 files,
                 onLeaseLoss,
-                publish.on(pair));
+                publish.on(pair),
+                duringMove);
     }
 
     /** Returns the other node of the pair; the same one where there is no other. */

@@ -6,6 +6,7 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.files.DirectoryKeys;
+import io.understudy.core.config.group.DuringMove;
 import io.understudy.core.config.group.GroupConfiguration.Assignment;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.group.LeaseLoss;
@@ -119,6 +120,14 @@ final class InstanceKeys {
                                 "`freeze`; `kill` with an OCF service or an `after-stop` hook",
                                 "what becomes of its processes when [the lease runs"
                                         + " out](../operate/groups.md#when-the-lease-runs-out)");
+        DuringMove duringMove =
+                keys.rare(
+                                "during-move",
+                                ValueType.word(DuringMove.class),
+                                DuringMove.HOLD,
+                                i -> i.duringMove())
+                        .describe(
+                                "whether [new connections](../operate/clients.md) wait during a move or restart");
         ValueType<Databases> list =
                 new DatabaseKeys(new ColdDatabaseKeys(context, addresses)).kind();
         Databases databases =
@@ -167,7 +176,8 @@ final class InstanceKeys {
                 copies,
                 files,
                 onLeaseLoss,
-                publish);
+                publish,
+                duringMove);
     }
 
     private NodeName usualHome() {

@@ -1,0 +1,2 @@
+/** Tells an overloaded host from a failed service. */
+package io.understudy.host.load;

@@ -1,0 +1,2 @@
+/** Carries TCP clients through a move: drains, holds and wakes their connections. */
+package io.understudy.node.clients;
