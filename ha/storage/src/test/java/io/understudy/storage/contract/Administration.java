@@ -78,7 +78,7 @@ final class Administration {
             assertEquals(Set.of(), writers.missingOn(active));
             awaitInSync();
         } catch (Exception | AssertionError e) {
-            throw new AssertionError("seed " + seed + " after " + history + ": " + e, e);
+            throw new IllegalStateException("seed " + seed + " after " + history + ": " + e, e);
         }
         Wait.until(
                 "equal copies with seed " + seed,

@@ -48,10 +48,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the recovery relies on in every {@link DatabaseEngine}. */
 @Tag("servers")
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
 abstract class EngineContract {
 
     @TempDir(factory = QuickDirectory.class)

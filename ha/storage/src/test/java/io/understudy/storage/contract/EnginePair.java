@@ -207,7 +207,18 @@ final class EnginePair implements AutoCloseable {
 
         void makeSynchronous(long epoch) throws Exception {
             Wait.until("the standby", LIMIT, () -> engine.observe().standbyCaughtUp());
-            engine.replicate(new Epoch(epoch), ReplicationMode.SYNCHRONOUS, LIMIT);
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    engine.replicate(new Epoch(epoch), ReplicationMode.SYNCHRONOUS, LIMIT);
+                    break;
+                } catch (DatabaseException e) {
+                    // MariaDB may pass a commit that began before the switch. The recovery tries
+                    // again too.
+                    if (attempt == 5 || !e.getMessage().contains("did not wait")) {
+                        throw e;
+                    }
+                }
+            }
             assertEquals(ReplicationMode.SYNCHRONOUS, engine.observe().replication());
         }
 

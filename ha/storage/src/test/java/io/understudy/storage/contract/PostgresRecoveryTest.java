@@ -274,4 +274,17 @@ class PostgresRecoveryTest {
                 List.of("1", "2"),
                 restored(backup, Optional.of(SavedLog.nextSecond()), "app", ITEMS));
     }
+
+    @Test
+    void aRestoreReplaysARaisedConnectionLimit() throws Exception {
+        alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, EnginePair.LIMIT);
+        byte[] backup = log.backUp(alpha);
+        alpha.site().admin("ALTER SYSTEM SET max_connections = 330");
+        alpha.kill();
+        alpha.restartNode();
+        alpha.promote(1);
+        assertEquals(List.of("330"), alpha.sql("SHOW max_connections"));
+        alpha.sql("CREATE TABLE items AS SELECT 1 id");
+        assertEquals(List.of("1"), restored(backup, Optional.empty(), "app", ITEMS));
+    }
 }
