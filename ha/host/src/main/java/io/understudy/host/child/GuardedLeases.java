@@ -79,7 +79,7 @@ public final class GuardedLeases {
             if (!status.equals(Optional.of(FreezeStatus.FREEZING))) {
                 return status.equals(Optional.of(FreezeStatus.FROZEN));
             }
-            // The guard kills what does not freeze within 50 ms.
+            // The guard kills what does not freeze in time.
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }

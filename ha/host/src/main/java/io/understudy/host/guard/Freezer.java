@@ -3,6 +3,7 @@ package io.understudy.host.guard;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.address.AddressKeeper;
+import io.understudy.host.load.HostLoad;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Enclosure;
 import java.time.Duration;
@@ -25,6 +26,12 @@ final class Freezer {
 
     /** Half of the time that a lease leaves for killing. */
     private static final long FREEZE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /**
+     * A thread that waits for the CPU freezes before its next instruction. A kill would act no
+     * sooner.
+     */
+    private static final long CONTENDED_FREEZE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long WHILE_FREEZING_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -146,10 +153,15 @@ final class Freezer {
         boolean running = state.groups().stream().anyMatch(ControlGroup::isRunning);
         if (running && state.confirmed()) {
             kill(instance, "another program has thawed it");
-        } else if (running && age > FREEZE_NANOS) {
+        } else if (running
+                && age > FREEZE_NANOS
+                && (age > CONTENDED_FREEZE_NANOS || !HostLoad.isCpuContended())) {
             kill(instance, "it did not freeze within 50 ms");
         } else if (age > limits.getOrDefault(instance, Duration.ZERO).toNanos()) {
             kill(instance, "freeze-limit is over");
+        } else if (running && age > FREEZE_NANOS) {
+            // Another program may have thawed it meanwhile.
+            state.groups().forEach(ControlGroup::freeze);
         } else if (!running && !state.confirmed()) {
             frozen.put(
                     instance,

@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The Java installation of this process, which a package update may replace at any time. */
 public final class JavaRuntime {
 
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
+
+    private static final Optional<String> OPERATORS_MECHANISM =
+            Optional.ofNullable(System.getProperty(LAUNCH_MECHANISM));
 
     private JavaRuntime() {}
 
@@ -23,29 +27,15 @@ public final class JavaRuntime {
      * version. Call it before the first process is started. An operator's own choice stays.
      */
     public static void launchWithoutHelper() {
-        // FORK copies the page tables, which stalls a large JVM; Java 25 deprecates VFORK.
-        String mechanism = Runtime.version().feature() < 25 ? "VFORK" : "FORK";
-        // No update replaces the bundled Java in the copy of a release.
-        String release = System.getenv("UNDERSTUDY_RELEASE");
-        if (release != null && home().startsWith(release) && forbidsOvercommit()) {
-            mechanism = "POSIX_SPAWN";
-        }
-        System.getProperties().putIfAbsent(LAUNCH_MECHANISM, mechanism);
+        // Java 25 prints a warning for VFORK.
+        System.getProperties()
+                .putIfAbsent(LAUNCH_MECHANISM, Runtime.version().feature() < 25 ? "VFORK" : "FORK");
     }
 
-    /** Then FORK fails unless the JVM's memory is free a second time. */
-    private static boolean forbidsOvercommit() {
-        try {
-            return Files.readString(Path.of("/proc/sys/vm/overcommit_memory")).startsWith("2");
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
-
-    /** Returns the option that has the same effect on a JVM that this process starts. */
+    /** Returns the option for an app server. FORK would stall it, and fails without overcommit. */
     public static String launchOption() {
-        launchWithoutHelper();
-        return "-D" + LAUNCH_MECHANISM + "=" + System.getProperty(LAUNCH_MECHANISM);
+        String mechanism = Runtime.version().feature() <= 25 ? "VFORK" : "FORK";
+        return "-D" + LAUNCH_MECHANISM + "=" + OPERATORS_MECHANISM.orElse(mechanism);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.understudy.host.volume;
 
 import io.understudy.host.child.Children;
+import io.understudy.host.load.HostLoad;
 import io.understudy.host.process.Helper;
 import io.understudy.host.process.Launch;
 import io.understudy.text.Phrase;
@@ -103,7 +104,7 @@ final class VolumeCheck implements AutoCloseable {
             return;
         }
         if (asked && !answered(now)) {
-            if (now - begun > patience.toNanos()) {
+            if (now - begun > HostLoad.THIS_HOST.extend(patience).toNanos()) {
                 bad(Phrase.of("host.write-hangs", directory), state.usedPercent());
             }
             return;

@@ -7,6 +7,7 @@ import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.host.load.HostLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ public final class VolumeWatch implements AutoCloseable {
         if (!state.known()) {
             return ServiceCondition.STARTING;
         }
-        return state.failsIn(delay, nanos.getAsLong())
+        return state.failsIn(HostLoad.THIS_HOST.extend(delay), nanos.getAsLong())
                 .map(rest -> rest.isZero() ? ServiceCondition.FAILED : ServiceCondition.DOWN)
                 .orElse(ServiceCondition.RUNNING);
     }
@@ -111,7 +112,13 @@ public final class VolumeWatch implements AutoCloseable {
     public Optional<Duration> failsIn() {
         long now = nanos.getAsLong();
         return entries.stream()
-                .flatMap(e -> e.handle().state().failsIn(e.delay(), now).stream())
+                .flatMap(
+                        e ->
+                                e
+                                        .handle()
+                                        .state()
+                                        .failsIn(HostLoad.THIS_HOST.extend(e.delay()), now)
+                                        .stream())
                 .filter(rest -> !rest.isZero())
                 .min(Comparator.naturalOrder());
     }

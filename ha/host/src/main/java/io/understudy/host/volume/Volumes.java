@@ -4,6 +4,7 @@ import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.service.Probe;
 import io.understudy.host.child.Children;
+import io.understudy.host.load.HostLoad;
 import io.understudy.host.thread.CommonBeat;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -207,7 +208,9 @@ public final class Volumes implements AutoCloseable {
         if (one.failure.isNews(state.problem().isPresent(), nanos.getAsLong())) {
             listener.writable(one.check.directory(), state.problem());
         }
-        if (state.failsIn(ALARM_AFTER, nanos.getAsLong()).filter(Duration::isZero).isPresent()) {
+        if (state.failsIn(HostLoad.THIS_HOST.extend(ALARM_AFTER), nanos.getAsLong())
+                .filter(Duration::isZero)
+                .isPresent()) {
             one.lastingProblem = state.problem();
         } else if (!one.failure.isFailing()) {
             one.lastingProblem = Optional.empty();

@@ -55,7 +55,11 @@ record ServerCommand(NodeSetup setup, Distribution distribution) {
      */
     private static final List<String> URGENT =
             Boolean.getBoolean("understudy.urgent")
-                    ? List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=0")
+                    ? List.of(
+                            "-XX:ThreadPriorityPolicy=1",
+                            "-XX:CompilerThreadPriority=0",
+                            "-XX:JavaPriority10_To_OSPriority=-15",
+                            "-XX:JavaPriority9_To_OSPriority=-10")
                     : List.of();
 
     /**
