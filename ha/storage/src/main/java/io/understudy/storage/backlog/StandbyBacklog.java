@@ -26,7 +26,8 @@ public final class StandbyBacklog implements AutoCloseable {
     /** One check holds up the instance's other steps for about this long. */
     private static final Duration CHECK = Duration.ofMillis(500);
 
-    private static final long POLL_MILLIS = 10;
+    private static final long POLL_MILLIS = 3;
+    private static final long RETRY_MILLIS = 100;
 
     private final Map<String, Replica> engines;
     private final Supplier<List<Pending>> directories;
@@ -107,7 +108,7 @@ public final class StandbyBacklog implements AutoCloseable {
             } finally {
                 close();
             }
-            TimeUnit.MILLISECONDS.sleep(10 * POLL_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
         }
     }
 

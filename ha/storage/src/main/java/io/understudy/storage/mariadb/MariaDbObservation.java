@@ -4,10 +4,12 @@ import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
+import io.understudy.host.load.HostLoad;
 import io.understudy.storage.replica.ConnectionCounter;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DegradedCondition;
+import io.understudy.storage.replica.WriteCheck;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /** Asks a running server for its state, within about a second. */
 final class MariaDbObservation {
@@ -36,6 +39,12 @@ final class MariaDbObservation {
                     + SemiSync.IS_STRICT
                     + " strict";
 
+    /** The states of a statement behind FLUSH TABLES WITH READ LOCK or a full disk. */
+    private static final Pattern BLOCKED =
+            Pattern.compile("(backup|global read|commit) lock|(free|disk) space");
+
+    private static final long BLOCKED_SECONDS = 5;
+
     private final DatabasePlace place;
     private final ReplicationChannel replica;
     private final Connections own;
@@ -44,6 +53,7 @@ final class MariaDbObservation {
     private volatile Optional<String> version = Optional.empty();
     private final DegradedCondition degraded;
     private final ConnectionCounter connections;
+    private final WriteCheck writes;
     private boolean synchronous;
     private GtidPosition logged = GtidPosition.parse("");
     private long answeredAt;
@@ -58,6 +68,7 @@ final class MariaDbObservation {
         this.connections = new ConnectionCounter(Connections::isServerFull, nanos);
         this.place = replica.place();
         this.replica = replica;
+        this.writes = new WriteCheck(place, nanos, this::writeObstacle);
         this.own = replica.own();
         this.standby = standby;
         this.nanos = nanos;
@@ -106,7 +117,8 @@ final class MariaDbObservation {
 
     synchronized DatabaseFacts ask(DatabaseRole role) {
         try {
-            Map<String, String> variables = own.rows(ANSWER, own.translate(VARIABLES)).get(0);
+            Map<String, String> variables =
+                    own.rows(HostLoad.THIS_HOST.extend(ANSWER), own.translate(VARIABLES)).get(0);
             variables.compute("position", (name, gtids) -> gtids.replace("\n", ""));
             version = Optional.of(variables.get("version").replaceFirst("-.*", ""));
             watchHistory(role, GtidPosition.parse(variables.get("position")));
@@ -139,7 +151,9 @@ final class MariaDbObservation {
                             replica.server().log());
             return DatabaseFacts.of(
                     place.name(),
-                    silent.compareTo(UNANSWERED) > 0 ? DatabaseRole.FAILED : role,
+                    silent.compareTo(HostLoad.THIS_HOST.extend(UNANSWERED)) > 0
+                            ? DatabaseRole.FAILED
+                            : role,
                     Optional.of(why));
         }
     }
@@ -182,8 +196,31 @@ final class MariaDbObservation {
     /** Returns why a primary turns applications away, although it serves this node. */
     private Optional<Phrase> refusal(Map<String, String> variables) {
         return variables.get("writable").equals("1")
-                ? Optional.empty()
+                ? writes.problem(DatabaseRole.PRIMARY)
                 : Optional.of(Phrase.of("heard.mariadb-read-only", place));
+    }
+
+    private Optional<String> writeObstacle() throws SQLException {
+        Optional<String> setting =
+                own
+                        .variables(
+                                ANSWER,
+                                "SHOW GLOBAL VARIABLES WHERE variable_name IN ('tx_read_only', 'transaction_read_only', 'innodb_read_only', 'offline_mode')")
+                        .entrySet()
+                        .stream()
+                        .filter(one -> one.getValue().equals("ON"))
+                        .map(one -> one.getKey() + " = ON")
+                        .findFirst();
+        return setting.isPresent()
+                ? setting
+                : own.rows(ANSWER, "SHOW PROCESSLIST").stream()
+                        .filter(
+                                row ->
+                                        BLOCKED.matcher(String.valueOf(row.get("State"))).find()
+                                                && Long.parseLong(row.get("Time"))
+                                                        >= BLOCKED_SECONDS)
+                        .map(row -> "SHOW PROCESSLIST: " + row.get("State"))
+                        .findFirst();
     }
 
     private ConnectionUsage countConnections(int limit) throws SQLException {

@@ -4,11 +4,13 @@ import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
+import io.understudy.host.load.HostLoad;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.replica.ConnectionCounter;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DegradedCondition;
+import io.understudy.storage.replica.WriteCheck;
 import io.understudy.text.Phrase;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -60,6 +62,7 @@ final class Observation {
     private final String question;
     private final DegradedCondition degraded;
     private final ConnectionCounter connections;
+    private final WriteCheck writes;
 
     private volatile Optional<String> version = Optional.empty();
     private String acknowledged = "";
@@ -73,6 +76,15 @@ final class Observation {
     Observation(DatabasePlace place, Sessions own, DatabaseEvents events, LongSupplier nanos) {
         this.degraded = new DegradedCondition(events, nanos);
         this.connections = new ConnectionCounter(Sessions::isServerFull, nanos);
+        this.writes =
+                new WriteCheck(
+                        place,
+                        nanos,
+                        () ->
+                                own.run(
+                                        ANSWER,
+                                        connection ->
+                                                WriteObstacles.find(connection, place.name())));
         this.place = place;
         this.own = own;
         this.nanos = nanos;
@@ -102,10 +114,13 @@ final class Observation {
     /** Asks; {@code role} is what the server is meant to be. */
     synchronized DatabaseFacts ask(DatabaseRole role) {
         try {
-            DatabaseFacts facts = own.run(ANSWER, this::read);
+            DatabaseFacts facts = own.run(HostLoad.THIS_HOST.extend(ANSWER), this::read);
             answeredAt = nanos.getAsLong();
             connections.update(() -> own.run(ANSWER, Observation::countConnections));
-            return closedToNewcomers() ? shut() : facts.noting(degraded.observe(refusal));
+            Optional<Phrase> readOnly = writes.problem(facts.role());
+            return closedToNewcomers()
+                    ? shut()
+                    : facts.noting(degraded.observe(refusal.or(() -> readOnly)));
         } catch (SQLException e) {
             connections.failed(e);
             if (Sessions.isRefusal(e)) {
@@ -114,7 +129,7 @@ final class Observation {
                 return facts(role, degraded.observe(Optional.of(refused(e))));
             }
             long silent = nanos.getAsLong() - answeredAt;
-            boolean failed = silent > UNANSWERED.toNanos();
+            boolean failed = silent > HostLoad.THIS_HOST.extend(UNANSWERED).toNanos();
             return facts(
                     failed ? DatabaseRole.FAILED : role,
                     Optional.of(
@@ -138,14 +153,14 @@ final class Observation {
             login = Optional.of(beginLogin());
         }
         login.filter(FutureTask::isDone).ifPresent(this::recordLogin);
-        return now - enteredAt > CLOSED_DOOR.toNanos();
+        return now - enteredAt > HostLoad.THIS_HOST.extend(CLOSED_DOOR).toNanos();
     }
 
     private FutureTask<Void> beginLogin() {
         FutureTask<Void> attempt =
                 new FutureTask<>(
                         () -> {
-                            own.open(CLOSED_DOOR).close();
+                            own.open(HostLoad.THIS_HOST.extend(CLOSED_DOOR)).close();
                             return null;
                         });
         Threads.join(Threads.start("understudy-database-login", attempt), ENTER.toMillis());

@@ -8,6 +8,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.host.child.Children;
+import io.understudy.host.load.HostLoad;
 import io.understudy.host.process.StopMode;
 import io.understudy.os.process.Account;
 import io.understudy.storage.adoption.AdoptedServer;
@@ -340,7 +341,9 @@ public final class PostgresReplica implements Replica {
     }
 
     private void killHungStandby() throws DatabaseException, InterruptedException {
-        if (role == DatabaseRole.STANDBY && server.running() && !own.isAnswering(ANSWER)) {
+        if (role == DatabaseRole.STANDBY
+                && server.running()
+                && !own.isAnswering(HostLoad.THIS_HOST.extend(ANSWER))) {
             role = DatabaseRole.STOPPED;
             server.kill();
             own.close();

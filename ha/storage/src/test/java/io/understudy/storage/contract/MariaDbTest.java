@@ -491,4 +491,39 @@ class MariaDbTest extends AdoptionContract {
             assertFalse(Files.exists(fast.resolve("app/items.ibd")));
         }
     }
+
+    @Test
+    void aPrimaryThatRefusesWritesIsNamed() throws Exception {
+        pair.pair();
+        alpha.site().admin("SET GLOBAL tx_read_only = ON");
+        awaitNotice(".*read_only = ON.*");
+        alpha.site()
+                .admin(
+                        "SET GLOBAL tx_read_only = OFF; SET tx_read_only = OFF; GRANT RELOAD ON *.* TO app");
+        awaitNotice("");
+        try (Writers writers = new Writers(pair);
+                Connection backup = alpha.connect();
+                Statement statement = backup.createStatement()) {
+            writers.awaitProgress();
+            statement.execute("FLUSH TABLES WITH READ LOCK");
+            awaitNotice(".*backup lock.*");
+        }
+        awaitNotice("");
+    }
+
+    private void awaitNotice(String pattern) throws Exception {
+        Wait.until(
+                pattern,
+                EnginePair.LIMIT,
+                () -> {
+                    pair.skip(Duration.ofMillis(200));
+                    return alpha.engine
+                            .observe()
+                            .notice()
+                            .map(Phrase::toString)
+                            .filter(text -> text.contains("writes"))
+                            .orElse("")
+                            .matches(pattern);
+                });
+    }
 }

@@ -18,6 +18,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -277,14 +278,47 @@ class PostgresRecoveryTest {
 
     @Test
     void aRestoreReplaysARaisedConnectionLimit() throws Exception {
+        beta.site().stop();
         alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, EnginePair.LIMIT);
         byte[] backup = log.backUp(alpha);
-        alpha.site().admin("ALTER SYSTEM SET max_connections = 330");
+        alpha.site().configure("max_connections = 330\n");
         alpha.kill();
         alpha.restartNode();
         alpha.promote(1);
         assertEquals(List.of("330"), alpha.sql("SHOW max_connections"));
         alpha.sql("CREATE TABLE items AS SELECT 1 id");
         assertEquals(List.of("1"), restored(backup, Optional.empty(), "app", ITEMS));
+    }
+
+    @Test
+    void aPrimaryThatRefusesWritesIsNamed() throws Exception {
+        pair.pair();
+        alpha.site().admin("ALTER DATABASE app OWNER TO app");
+        for (String scope : List.of("ROLE app", "DATABASE app")) {
+            alpha.site().admin("ALTER " + scope + " SET default_transaction_read_only = on");
+            assertThrows(SQLException.class, () -> alpha.sql("INSERT INTO items VALUES (1)"));
+            awaitNotice(".*ALTER " + scope + ".*");
+            alpha.site().admin("SET TRANSACTION READ WRITE; ALTER " + scope + " RESET ALL");
+            awaitNotice("");
+        }
+        alpha.site().configure("default_transaction_read_only = on\n");
+        alpha.site().admin("SELECT pg_reload_conf()");
+        awaitNotice(".*default_transaction_read_only = on.*");
+    }
+
+    private void awaitNotice(String pattern) throws Exception {
+        Wait.until(
+                pattern,
+                EnginePair.LIMIT,
+                () -> {
+                    pair.skip(Duration.ofMillis(200));
+                    return alpha.engine
+                            .observe()
+                            .notice()
+                            .map(Phrase::toString)
+                            .filter(text -> text.contains("writes"))
+                            .orElse("")
+                            .matches(pattern);
+                });
     }
 }
