@@ -1,11 +1,13 @@
 package io.understudy.node;
 
-import io.understudy.core.config.address.IpAddress;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.host.child.GuardLink;
+import io.understudy.host.load.HostLoad;
 import io.understudy.host.process.Spawner;
+import io.understudy.host.thread.CommonBeat;
 import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
@@ -22,6 +24,7 @@ import io.understudy.node.instance.Instances;
 import io.understudy.node.publish.PublishChecks;
 import io.understudy.node.publish.Publishers;
 import io.understudy.node.publish.RouteProbe;
+import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.service.AdoptionChecks;
 import io.understudy.node.service.HostChecks;
@@ -34,12 +37,14 @@ import io.understudy.node.status.HostFaults;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.directory.FileReplication;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 
 /** The guard connection, and the processes, volumes and addresses of the instances on this host. */
 record HostSubsystem(
@@ -86,6 +91,11 @@ record HostSubsystem(
         resources.add(volumes);
         context.checks()
                 .register("volumes", CHECK_INTERVAL, () -> volumes.faults(node.name().value()));
+        ScheduledExecutorService loadThread =
+                Threads.scheduler(1, task -> Threads.createUrgent("understudy-load", task));
+        resources.add(HostLoad.THIS_HOST::reset);
+        resources.add(loadThread::shutdownNow);
+        CommonBeat.every(loadThread, HostLoad.SAMPLE_INTERVAL, HostLoad.THIS_HOST::sample);
         JdbcProber jdbc = resources.add(new JdbcProber());
         ExecutorService publishThreads = Threads.blocking("understudy-publish", PUBLISH_THREADS);
         resources.add(publishThreads::shutdownNow);
@@ -94,11 +104,7 @@ record HostSubsystem(
                         node,
                         cluster.peering().heartbeat(),
                         cluster.client(),
-                        new RouteProbe(
-                                cluster.server(),
-                                cluster.client(),
-                                address -> isRouted(cluster, address),
-                                publishThreads),
+                        new RouteProbe(cluster.client(), publishThreads),
                         guard,
                         events,
                         executors.timer(),
@@ -161,10 +167,23 @@ record HostSubsystem(
         return new HostSubsystem(guard, addresses, served, instances, publishing, images);
     }
 
-    private static boolean isRouted(ClusterSubsystem cluster, IpAddress address) {
-        return cluster.configurations().groups().stream()
-                .flatMap(group -> group.instances().stream())
-                .anyMatch(instance -> instance.publish().routes(address));
+    private static Stream<Fault> publishingFaults(InstanceLoop loop) {
+        boolean standbyCan =
+                loop.active()
+                        && loop.situation()
+                                .peer()
+                                .filter(peer -> peer.able() && !peer.impaired())
+                                .isPresent();
+        return loop.parts().publisher().tick().stream()
+                .map(
+                        fault ->
+                                standbyCan
+                                        ? fault.withNext(
+                                                Phrase.of(
+                                                        "publish.or-switch-over",
+                                                        fault.next(),
+                                                        fault.instance()))
+                                        : fault);
     }
 
     /** Starts watching the addresses, and registers the checks of network, guard and instances. */
@@ -172,6 +191,8 @@ record HostSubsystem(
         addresses.start(recoveries);
         HostFaults faults = new HostFaults(context.node().name().value());
         AlarmChecks checks = context.checks();
+        checks.register("load", CHECK_INTERVAL, () -> faults.load(HostLoad.THIS_HOST.lasting()));
+        checks.register("route-expiry", Duration.ofSeconds(30), publishing::slowWithdrawals);
         checks.register(
                 "links", CHECK_INTERVAL, () -> faults.links(cluster.peering().heartbeat().facts()));
         checks.register(
@@ -190,7 +211,7 @@ record HostSubsystem(
                 PUBLISH_INTERVAL,
                 () ->
                         recoveries.loops().values().stream()
-                                .flatMap(loop -> loop.parts().publisher().tick().stream())
+                                .flatMap(HostSubsystem::publishingFaults)
                                 .toList());
         checks.register(
                 "addresses-and-databases",

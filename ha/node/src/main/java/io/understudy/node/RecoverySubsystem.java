@@ -75,6 +75,7 @@ record RecoverySubsystem(Recoveries recoveries, Maintenance maintenance, Request
                         maintenance,
                         operations,
                         events,
+                        host.publishing(),
                         cluster.server(),
                         cluster.client());
         return new RecoverySubsystem(recoveries, maintenance, requests);

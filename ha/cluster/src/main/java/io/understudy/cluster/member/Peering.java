@@ -8,6 +8,7 @@ import io.understudy.cluster.heartbeat.ProofOfDeath;
 import io.understudy.cluster.hold.Holds;
 import io.understudy.cluster.ledger.QuorumLedger;
 import io.understudy.cluster.neighbour.Neighbours;
+import io.understudy.cluster.neighbour.TestPackets;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.peer.Secret;
@@ -179,6 +180,7 @@ public final class Peering implements AutoCloseable {
             heartbeat.listen(claims);
             Admission.serve(server, heartbeat, claims::taken);
             Neighbours.serve(server);
+            TestPackets.serve(server, node.peerPort());
             HostWords.serve(server, data, clock);
             enroller =
                     parts.add(

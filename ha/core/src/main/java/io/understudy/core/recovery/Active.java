@@ -80,6 +80,7 @@ final class Active {
     /** Something failed here: the peer if it can, else mend it here, else try again later. */
     private static boolean relieve(Turn t) {
         if (t.settings.automaticFailover()
+                && !ServiceFailover.wouldReturnInVain(t)
                 && t.stepIdle()
                 && t.ledgerIdle()
                 && refusal(t, t.rules.relievedOnlyInSync()).isEmpty()) {

@@ -101,6 +101,7 @@ public sealed interface Event {
      *     failed
      * @param onBoth the condition there of each service that runs on both nodes, by name
      * @param frozen whether the instance is frozen there
+     * @param impaired whether it is overloaded, or cannot direct clients to itself
      */
     record PeerReport(
             Phase phase,
@@ -108,7 +109,8 @@ public sealed interface Event {
             boolean databasePrimary,
             boolean failed,
             Map<String, ServiceCondition> onBoth,
-            boolean frozen)
+            boolean frozen,
+            boolean impaired)
             implements Event {
         /** Copies the map. */
         public PeerReport {
@@ -122,7 +124,7 @@ public sealed interface Event {
                 boolean databasePrimary,
                 boolean failed,
                 Map<String, ServiceCondition> onBoth) {
-            this(phase, able, databasePrimary, failed, onBoth, false);
+            this(phase, able, databasePrimary, failed, onBoth, false, false);
         }
 
         /** Of an instance without services that run on both nodes. */

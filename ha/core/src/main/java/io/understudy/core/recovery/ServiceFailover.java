@@ -76,6 +76,7 @@ final class ServiceFailover {
 
     private static boolean mayMove(Turn t) {
         return t.settings.automaticFailover()
+                && !peerIsImpaired(t)
                 && (t.s.onBothProven || !cameForFailure(t) || !t.rules.movesOnlyOnce())
                 && t.s.degraded.isEmpty()
                 && t.s.request.isEmpty()
@@ -91,7 +92,18 @@ final class ServiceFailover {
                 t.s.failedBackAt
                         .filter(at -> t.s.lease.claimedAt().isBefore(at.plus(AFTER_FAILBACK)))
                         .isPresent();
-        return wouldLoseService(t) || (cameBack && cameForFailure(t));
+        return wouldLoseService(t) || peerIsImpaired(t) || (cameBack && cameForFailure(t));
+    }
+
+    /** Returns whether a move would go back to an impaired node on which a service has failed. */
+    static boolean wouldReturnInVain(Turn t) {
+        return peerIsImpaired(t)
+                && cameForFailure(t)
+                && t.s.degraded.equals(Optional.of(Reason.CRITICAL_SERVICE_DOWN));
+    }
+
+    private static boolean peerIsImpaired(Turn t) {
+        return t.s.facts.peer().filter(Event.PeerReport::impaired).isPresent();
     }
 
     /** An automatic failback begins. */

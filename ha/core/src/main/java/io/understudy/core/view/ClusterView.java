@@ -375,7 +375,12 @@ public record ClusterView(
             String mac,
             Long confirmedAfterMillis,
             String rival,
-            @EnglishInJson Phrase problem) {}
+            @EnglishInJson Phrase problem) {
+        /** Returns whether no other host has reached it, although one can try. */
+        public boolean awaitsConfirmation() {
+            return !reached.equals("CONFIRMED") && !reached.equals("UNKNOWN");
+        }
+    }
 
     /**
      * Ports of an instance that a node's kernel guards: {@code state} OPEN where the node may

@@ -124,4 +124,37 @@ class ServiceOnBothNodesTest {
         assertEquals(ALPHA, b.turn().assigned());
         assertEquals(Reason.AUTO_RECOVERY_CRITICAL_SERVICE_DOWN, b.turn().reason());
     }
+
+    @Test
+    void itStaysWhileTheStandbyIsImpaired() {
+        b.onBoth = List.of(facts("radius", FAILED));
+        b.peer =
+                Optional.of(
+                        new Event.PeerReport(
+                                Phase.STANDBY,
+                                true,
+                                false,
+                                false,
+                                Map.of("radius", RUNNING),
+                                false,
+                                true));
+        b.post(b.peer.get());
+        assertStays();
+        radius(FAILED, RUNNING);
+        assertEquals(BETA, b.turn().assigned());
+    }
+
+    @Test
+    void anAutomaticFailbackWaitsForAnImpairedHome() {
+        b = Bench.serving(BETA, TIMERS, true, Reason.PEER_DOWN);
+        b.peer =
+                Optional.of(
+                        new Event.PeerReport(
+                                Phase.STANDBY, true, false, false, Map.of(), false, true));
+        b.advance(TIMERS.fallbackHealthy());
+        assertStays();
+        radius(RUNNING, RUNNING);
+        b.advance(TIMERS.fallbackHealthy().plusSeconds(2));
+        assertEquals(ALPHA, b.turn().assigned());
+    }
 }

@@ -130,7 +130,8 @@ final class PairInstance implements SimGuard.Guarded {
                         peer().role == DatabaseRole.PRIMARY && !theirs.frozen(),
                         theirs.failed(),
                         Map.of(),
-                        theirs.frozen());
+                        theirs.frozen(),
+                        false);
         if (!situation.peer().equals(Optional.of(report))) {
             post(report);
             post(new Event.Wake(true));

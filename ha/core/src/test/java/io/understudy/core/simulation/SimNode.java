@@ -557,6 +557,7 @@ final class SimNode extends SimHost implements SimGuard.Guarded {
                 up,
                 situation.failed(),
                 sim.onBoth ? Map.of("radius", radius()) : Map.of(),
-                situation.frozen());
+                situation.frozen(),
+                false);
     }
 }

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 public final class VirtualAddresses {
 
     private static final int NET_ADMIN = 12;
-    private static final long LOOK = 5_000_000L;
+    private static final long LOOK = 2_000_000L;
     private static final long PLACE_MILLIS = 50;
 
     /** For coming, and for going. */

@@ -37,7 +37,7 @@ public final class ClientConnections implements AutoCloseable {
     private static final Duration LONGEST_SCAN_INTERVAL = Duration.ofSeconds(5);
 
     /** The pause after a scan, in multiples of its CPU time: less than 2 % of a core. */
-    private static final int PAUSE_FACTOR = 60;
+    private static final int PAUSE_FACTOR = 75;
 
     private final String node;
     private final LongSupplier nanos;

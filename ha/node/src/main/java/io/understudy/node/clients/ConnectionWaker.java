@@ -1,11 +1,14 @@
 package io.understudy.node.clients;
 
+import io.understudy.host.connection.ConnectionTable;
 import io.understudy.host.connection.TcpConnection;
 import io.understudy.host.connection.TcpConnection.Address;
 import io.understudy.host.connection.Tickler;
 import io.understudy.host.connection.Tickler.Segment;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Tickles the connections that an instance had before its addresses came to this host. */
-record ConnectionWaker(List<TcpConnection> connections, BooleanSupplier serving) {
+record ConnectionWaker(
+        ConnectionTable table, List<TcpConnection> connections, BooleanSupplier serving) {
     private static final System.Logger LOG = System.getLogger(ConnectionWaker.class.getName());
 
     /** The late rounds are for routers that still send to the former host. */
@@ -34,7 +38,7 @@ record ConnectionWaker(List<TcpConnection> connections, BooleanSupplier serving)
                         () -> {
                             Segment segment =
                                     millis == PLAIN_ACK_MILLIS ? Segment.ACK : Segment.SYN_ACK;
-                            connections.stream()
+                            withoutSocket().stream()
                                     .collect(Collectors.groupingBy(TcpConnection::local))
                                     .forEach(
                                             (source, some) ->
@@ -45,6 +49,20 @@ record ConnectionWaker(List<TcpConnection> connections, BooleanSupplier serving)
                         },
                         millis - elapsed,
                         TimeUnit.MILLISECONDS);
+    }
+
+    /** A connection survives a freeze, and a client may use the same port again. */
+    private Set<TcpConnection> withoutSocket() {
+        Set<TcpConnection> dead = new HashSet<>(connections);
+        try {
+            table.sockets(dead::remove);
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "live connections are tickled too, which they survive",
+                    e);
+        }
+        return dead;
     }
 
     private void send(Address source, List<TcpConnection> some, Segment segment, boolean first) {

@@ -106,7 +106,8 @@ public final class InstanceClients implements AutoCloseable {
                         .toList();
         received.clear();
         if (!earlier.isEmpty()) {
-            new ConnectionWaker(earlier, () -> current.equals(stay)).start(node.threads());
+            new ConnectionWaker(node.table(), earlier, () -> current.equals(stay))
+                    .start(node.threads());
         }
     }
 
@@ -128,12 +129,14 @@ public final class InstanceClients implements AutoCloseable {
         }
     }
 
-    /** Holds new connections during a restart that an operator has asked for. */
+    /** Drains and holds connections for a restart that an operator has asked for. */
     public CompletionStage<Void> restart(Supplier<CompletionStage<Void>> stop) {
-        if (isServing()) {
-            holdDuringChange();
+        try {
+            stopping(true);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
-        return stop.get().whenComplete((stopped, error) -> changing = false);
+        return stop.get().whenComplete((stopped, error) -> node.threads().execute(this::starting));
     }
 
     private void holdDuringChange() {

@@ -11,6 +11,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Addressee;
 import io.understudy.core.recovery.Event;
 import io.understudy.core.recovery.OperatorAction;
+import io.understudy.core.recovery.Phase;
 import io.understudy.core.recovery.Settings;
 import io.understudy.core.view.FileSyncView;
 import io.understudy.core.view.OperationView;
@@ -20,6 +21,7 @@ import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.OperatorCommand;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.history.Happenings;
+import io.understudy.node.publish.PublishChecks;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Operations;
@@ -74,6 +76,7 @@ public final class Requests implements Actions {
     private final Operations operations;
     private final Happenings happenings;
     private final PeerClient client;
+    private final PublishChecks publishing;
     private final SetAsideRequests setAside;
     private final FileSyncRequests fileSync;
     private final Map<String, NodeName> elsewhere = new LinkedHashMap<>();
@@ -84,6 +87,7 @@ public final class Requests implements Actions {
             Maintenance maintenance,
             Operations operations,
             Happenings happenings,
+            PublishChecks publishing,
             PeerServer server,
             PeerClient client) {
         this.node = node;
@@ -92,6 +96,7 @@ public final class Requests implements Actions {
         this.operations = operations;
         this.happenings = happenings;
         this.client = client;
+        this.publishing = publishing;
         this.fileSync = new FileSyncRequests(recoveries, server, client);
         this.setAside =
                 new SetAsideRequests(
@@ -134,8 +139,34 @@ public final class Requests implements Actions {
         if (command.kind() == OperatorAction.RECOVER) {
             return recover(loop, asked);
         }
+        Optional<NodeName> target = plannedTarget(command, loop);
+        if (target.isPresent()) {
+            publishing.requireReachable(command.instance(), target.get());
+        }
         Optional<NodeName> other = mustActElsewhere(command.kind(), loop);
         return other.isPresent() ? forward(other.get(), asked) : here(asked);
+    }
+
+    /** Returns where a command would move an instance that is being served. */
+    private Optional<NodeName> plannedTarget(OperatorCommand command, InstanceLoop loop) {
+        Settings settings = loop.settings();
+        boolean served =
+                loop.active()
+                        ? !loop.situation().failed()
+                        : loop.situation()
+                                .peer()
+                                .filter(peer -> peer.phase() == Phase.ACTIVE && !peer.failed())
+                                .isPresent();
+        NodeName standby = loop.active() ? settings.peer() : node.name();
+        OperatorAction towards =
+                standby.equals(settings.home()) ? OperatorAction.FALLBACK : OperatorAction.FAILOVER;
+        return Optional.of(standby)
+                .filter(
+                        any ->
+                                served
+                                        && !command.acceptLoss()
+                                        && (command.kind() == OperatorAction.SWITCHOVER
+                                                || command.kind() == towards));
     }
 
     /** Returns the loop that takes requests for an instance on this node. */

@@ -9,6 +9,7 @@ import io.understudy.core.procedure.Rehearsal.RehearsalResult;
 import io.understudy.core.procedure.Rehearsal.RehearsalVerdict;
 import io.understudy.core.procedure.Rehearsal.RehearsedService;
 import io.understudy.core.procedure.RehearsalSettings.RehearsalMode;
+import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
 import io.understudy.node.access.StandbyComparison;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,6 +35,10 @@ final class RehearsalRun {
     private static final Duration ANSWER_GRACE = Duration.ofSeconds(30);
     private static final Duration STEP_LIMIT = Duration.ofMinutes(15);
     private static final Duration COLD_STEP_LIMIT = Duration.ofMinutes(75);
+
+    private static final Duration CONFIRMATION_LIMIT = Duration.ofSeconds(5);
+    private static final Set<String> UNREACHABLE =
+            Set.of("PUBLISH_FAILED", "ADDRESS_NOT_ROUTED", "ADDRESS_UNHEARD");
 
     private final ProcedureContext context;
     private final Rehearsal rehearsal;
@@ -159,6 +165,7 @@ final class RehearsalRun {
             move(rehearsal.standby());
         }
         awaitAnswers();
+        await(facts -> unconfirmedAddress(), CONFIRMATION_LIMIT);
         stay(rehearsal.standby(), rehearsal.settings().stayMillis());
     }
 
@@ -167,6 +174,7 @@ final class RehearsalRun {
         long end = context.millis() + millis;
         while (context.millis() < end && cancellation.isEmpty()) {
             String active = poll().active();
+            requireReachable(node);
             if (active != null && !active.equals(node)) {
                 Phrase left = Phrase.of("procedure.did-not-stay", rehearsal.instance(), node);
                 String reason = view().map(ClusterView.Instance::reason).orElse("");
@@ -181,6 +189,25 @@ final class RehearsalRun {
         }
     }
 
+    /** The probes run on this node, so they say nothing about the way to it. */
+    private Optional<Phrase> unconfirmedAddress() {
+        return view().stream()
+                .flatMap(one -> one.addressStates().stream())
+                .filter(ClusterView.Address::awaitsConfirmation)
+                .findFirst()
+                .map(one -> Phrase.of("rehearsal.unreachable", one.address(), one.node()));
+    }
+
+    private void requireReachable(String node) throws Abort {
+        for (AlarmView alarm : context.status().view(instance.name()).alarms()) {
+            if (UNREACHABLE.contains(alarm.code())
+                    && node.equals(alarm.node())
+                    && rehearsal.instance().equals(alarm.instance())) {
+                throw new Abort(Phrase.of("rehearsal.unreachable", rehearsal.instance(), node));
+            }
+        }
+    }
+
     private void giveBack() throws Abort, InterruptedException {
         if (rehearsal.settings().mode() != RehearsalMode.CHECK
                 && !rehearsal.active().equals(poll().active())) {
@@ -191,7 +218,8 @@ final class RehearsalRun {
                             rehearsal.active()));
             await(
                     facts ->
-                            facts.movable() || rehearsal.active().equals(facts.active())
+                            (facts.movable() && facts.startingOn(rehearsal.active()).isEmpty())
+                                            || rehearsal.active().equals(facts.active())
                                     ? Optional.empty()
                                     : facts.whyNotReady(),
                     stepLimit());

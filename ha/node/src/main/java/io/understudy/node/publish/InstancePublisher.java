@@ -6,6 +6,7 @@ import io.understudy.core.lease.Epoch;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** Runs the publishers of one instance on this node. Thread-safe; no method blocks. */
 public final class InstancePublisher {
@@ -75,5 +76,14 @@ public final class InstancePublisher {
         return tasks.stream()
                 .flatMap(task -> task.fault(instance.name().value(), node).stream())
                 .toList();
+    }
+
+    /** Returns whether one of the methods fails at all of its targets. */
+    public synchronized boolean cannotPublish() {
+        return tasks.stream()
+                .collect(
+                        Collectors.toMap(
+                                PublishTask::method, PublishTask::isFailing, Boolean::logicalAnd))
+                .containsValue(true);
     }
 }

@@ -4,6 +4,8 @@ import io.understudy.cluster.document.YamlDocument;
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
@@ -23,11 +25,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tests on both nodes of an instance whether they could publish it. */
@@ -43,8 +47,11 @@ public final class PublishChecks implements Publishing {
     private final Supplier<List<GroupConfiguration>> inForce;
     private final PeerClient client;
 
-    /** On the wire: a group file, and which of its instances to check. */
-    record Request(String group, String instance) {}
+    /**
+     * On the wire: a group file, and which of its instances to check. With a lease, expiry is
+     * checked too.
+     */
+    record Request(String group, String instance, Long leaseMillis) {}
 
     /** On the wire. */
     record Response(List<PublishCheck> checks) {}
@@ -65,7 +72,10 @@ public final class PublishChecks implements Publishing {
         List<GroupConfiguration> groups =
                 YamlDocument.groups(request.group(), ValidationContext.unknown()).orThrow();
         return new Response(
-                join(startHere(find(groups, InstanceName.of(request.instance())).orElseThrow())));
+                join(
+                        startHere(
+                                find(groups, InstanceName.of(request.instance())).orElseThrow(),
+                                request.leaseMillis())));
     }
 
     @Override
@@ -74,7 +84,8 @@ public final class PublishChecks implements Publishing {
             Optional<InstanceConfiguration> instance =
                     find(List.of(group), name).filter(found -> !found.publish().isEmpty());
             if (instance.isPresent()) {
-                List<PublishCheck> checks = check(group, instance.get());
+                List<PublishCheck> checks =
+                        check(group, instance.get(), group.timers().lease().toMillis());
                 boolean ready = checks.stream().allMatch(check -> check.problem() == null);
                 return new PublishCheckView(name.value(), ready, checks);
             }
@@ -99,7 +110,7 @@ public final class PublishChecks implements Publishing {
         for (GroupConfiguration group : wanted) {
             for (InstanceConfiguration instance : group.instances()) {
                 if (!instance.publish().isEmpty() && isChanged(instance, before)) {
-                    requireReady(instance, check(group, instance), silent);
+                    requireReady(instance, check(group, instance, null), silent);
                 }
             }
         }
@@ -126,6 +137,71 @@ public final class PublishChecks implements Publishing {
         }
     }
 
+    /** Refuses a move to a node on which one of the methods fails at all of its targets. */
+    public void requireReachable(InstanceName name, NodeName target) throws RefusedException {
+        for (GroupConfiguration group : inForce.get()) {
+            Map<String, List<PublishCheck>> byMethod =
+                    find(List.of(group), name)
+                            .filter(instance -> !instance.publish().isEmpty())
+                            .stream()
+                            .flatMap(instance -> check(group, instance, null).stream())
+                            .filter(
+                                    check ->
+                                            check.method() != null
+                                                    && check.node().equals(target.value()))
+                            .collect(Collectors.groupingBy(PublishCheck::method));
+            for (List<PublishCheck> checks : byMethod.values()) {
+                if (checks.stream().allMatch(check -> check.problem() != null)) {
+                    throw new RefusedException(
+                            ErrorCode.PEER_NOT_READY,
+                            Phrase.of(
+                                    "publish.move-refused", name, target, checks.get(0).problem()),
+                            checks.get(0).next());
+                }
+            }
+        }
+    }
+
+    /** Returns a fault for each instance whose route to this node would outlast a failover. */
+    public List<Fault> slowWithdrawals() {
+        NodeName self = publishers.node().name();
+        return inForce.get().stream()
+                .flatMap(
+                        group ->
+                                group.instances().stream()
+                                        .filter(
+                                                instance ->
+                                                        instance.concerns(self)
+                                                                && !instance.alone())
+                                        .flatMap(
+                                                instance ->
+                                                        slowWithdrawal(
+                                                                instance, group.timers().lease())
+                                                                .stream()))
+                .toList();
+    }
+
+    private Optional<Fault> slowWithdrawal(InstanceConfiguration instance, Duration lease) {
+        String node = publishers.node().name().value();
+        try {
+            for (Publisher publisher : publishers.of(instance)) {
+                publisher.checkExpiry(lease);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(
+                    Fault.of(
+                                    "ROUTE_OUTLASTS_LEASE",
+                                    Severity.WARNING,
+                                    node,
+                                    instance.name(),
+                                    Phrase.cause(e),
+                                    Failure.of(e).next())
+                            .inInstance(instance.name().value())
+                            .onNode(node));
+        }
+    }
+
     private static boolean isChanged(InstanceConfiguration now, List<GroupConfiguration> before) {
         return find(before, now.name())
                 .filter(old -> old.publish().equals(now.publish()))
@@ -133,12 +209,16 @@ public final class PublishChecks implements Publishing {
                 .isEmpty();
     }
 
-    private List<PublishCheck> check(GroupConfiguration group, InstanceConfiguration instance) {
+    private List<PublishCheck> check(
+            GroupConfiguration group, InstanceConfiguration instance, Long leaseMillis) {
         NodeName self = publishers.node().name();
         List<CompletableFuture<PublishCheck>> own =
-                instance.concerns(self) ? startHere(instance) : List.of();
+                instance.concerns(self) ? startHere(instance, leaseMillis) : List.of();
         Request request =
-                new Request(YamlDocument.write(GroupFile.toTree(group)), instance.name().value());
+                new Request(
+                        YamlDocument.write(GroupFile.toTree(group)),
+                        instance.name().value(),
+                        leaseMillis);
         return Stream.of(instance.home(), instance.backup())
                 .distinct()
                 .flatMap(node -> (node.equals(self) ? join(own) : ask(node, request)).stream())
@@ -159,12 +239,13 @@ public final class PublishChecks implements Publishing {
                                                 Phrase.of("publish.node-silent.next", node))));
     }
 
-    private List<CompletableFuture<PublishCheck>> startHere(InstanceConfiguration instance) {
+    private List<CompletableFuture<PublishCheck>> startHere(
+            InstanceConfiguration instance, Long leaseMillis) {
         return publishers.of(instance).stream()
                 .map(
                         publisher ->
                                 CompletableFuture.supplyAsync(
-                                        () -> run(publisher), publishers.threads()))
+                                        () -> run(publisher, leaseMillis), publishers.threads()))
                 .toList();
     }
 
@@ -173,10 +254,13 @@ public final class PublishChecks implements Publishing {
         return checks.stream().map(CompletableFuture::join).toList();
     }
 
-    private PublishCheck run(Publisher publisher) {
+    private PublishCheck run(Publisher publisher, Long leaseMillis) {
         Exception failure = null;
         try {
             publisher.checkPrerequisites();
+            if (leaseMillis != null) {
+                publisher.checkExpiry(Duration.ofMillis(leaseMillis));
+            }
         } catch (IOException e) {
             failure = e;
         } catch (InterruptedException e) {

@@ -162,8 +162,16 @@ final class PublishTask {
         return serving.isPresent() ? CHECK_INTERVAL : STANDBY_INTERVAL;
     }
 
+    String method() {
+        return publisher.method();
+    }
+
+    synchronized boolean isFailing() {
+        return failures >= FAILURES_FOR_ALARM;
+    }
+
     synchronized Optional<Fault> fault(String instance, String node) {
-        if (failures < FAILURES_FOR_ALARM) {
+        if (!isFailing()) {
             return Optional.empty();
         }
         return Optional.of(

@@ -2,6 +2,7 @@ package io.understudy.node.publish;
 
 import io.understudy.core.lease.Epoch;
 import java.io.IOException;
+import java.time.Duration;
 
 /**
  * One way to direct clients to this node. Every method blocks for a bounded time and may be
@@ -17,6 +18,9 @@ interface Publisher {
 
     /** Checks that this node could publish. Changes nothing. */
     void checkPrerequisites() throws IOException, InterruptedException;
+
+    /** Checks that clients would leave this node within a lease if its host were lost. */
+    default void checkExpiry(Duration lease) throws IOException {}
 
     /** Directs clients here, without the other node's help. */
     void publish(Epoch epoch) throws IOException, InterruptedException;

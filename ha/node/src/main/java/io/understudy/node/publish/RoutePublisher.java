@@ -3,6 +3,7 @@ package io.understudy.node.publish;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.lease.Epoch;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,6 +29,22 @@ record RoutePublisher(List<IpAddress> addresses) implements Publisher {
     @Override
     public void checkPrerequisites() throws IOException {
         connectedDaemon();
+    }
+
+    @Override
+    public void checkExpiry(Duration lease) throws IOException {
+        for (RoutingDaemon daemon : RoutingDaemon.values()) {
+            for (String session : daemon.establishedSessions().orElse(List.of())) {
+                // Zero means that it never expires.
+                Optional<Duration> hold =
+                        daemon.holdTime(session)
+                                .filter(time -> time.isZero() || time.compareTo(lease) > 0);
+                if (hold.isPresent()) {
+                    throw new PublishException(
+                            "publish.hold-time", session, hold.get().toSeconds(), lease.toMillis());
+                }
+            }
+        }
     }
 
     @Override

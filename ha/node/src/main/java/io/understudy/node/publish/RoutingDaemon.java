@@ -6,8 +6,10 @@ import io.understudy.core.config.address.IpAddress;
 import io.understudy.json.Json;
 import io.understudy.os.process.CommandResult;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Asks a routing daemon of this host, through its own client program. Changes nothing. */
@@ -36,6 +38,23 @@ enum RoutingDaemon {
             }
             return false;
         }
+
+        @Override
+        Optional<Duration> holdTime(String session) throws IOException {
+            Matcher details =
+                    HOLD_TIMER.matcher(birdc("show protocols all '" + session + "'").orElse(""));
+            if (!details.find()
+                    || birdc("show bfd sessions")
+                            .orElse("")
+                            .lines()
+                            .anyMatch(
+                                    line ->
+                                            line.startsWith(details.group(1) + " ")
+                                                    && line.contains(" Up "))) {
+                return Optional.empty();
+            }
+            return Optional.of(Duration.ofSeconds(Long.parseLong(details.group(2))));
+        }
     },
 
     FRR("vtysh -c 'show bgp summary'") {
@@ -63,7 +82,23 @@ enum RoutingDaemon {
                     .filter(route -> !route.findPath("advertisedTo").isEmpty())
                     .isPresent();
         }
+
+        @Override
+        Optional<Duration> holdTime(String session) throws IOException {
+            return vtysh("show bgp neighbors " + session + " json")
+                    .filter(
+                            peer ->
+                                    !peer.findPath("peerBfdInfo")
+                                            .path("status")
+                                            .asText()
+                                            .equals("Up"))
+                    .map(peer -> peer.findValue("bgpTimerHoldTimeMsecs"))
+                    .map(millis -> Duration.ofMillis(millis.asLong()));
+        }
     };
+
+    private static final Pattern HOLD_TIMER =
+            Pattern.compile("(?s)Neighbor address:\\s+([^\\s%]+).*Hold timer:\\s+\\S*/(\\d+)");
 
     private static final Pattern ESTABLISHED =
             Pattern.compile("(?m)^(\\S+)\\s+BGP\\s.*\\bEstablished\\b");
@@ -84,6 +119,9 @@ enum RoutingDaemon {
 
     /** Returns whether a route to the address is exported to any of the sessions. */
     abstract boolean announces(IpAddress address, List<String> sessions) throws IOException;
+
+    /** Returns the negotiated hold time; empty if BFD watches the session. */
+    abstract Optional<Duration> holdTime(String session) throws IOException;
 
     private static String prefix(IpAddress address) {
         return address + "/" + address.bits();

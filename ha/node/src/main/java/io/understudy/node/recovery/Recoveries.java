@@ -414,7 +414,8 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                                         of.databasePrimary(),
                                         of.failed(),
                                         onBoth(loop, of),
-                                        of.frozen()));
+                                        of.frozen(),
+                                        of.overloaded() || of.cannotPublish()));
                     }
                 });
     }

@@ -19,6 +19,7 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.DirectoryView;
+import io.understudy.host.load.HostLoad;
 import io.understudy.host.volume.VolumeState;
 import io.understudy.node.instance.InstanceParts;
 import io.understudy.node.report.NodeReport;
@@ -147,7 +148,10 @@ final class ReportMaker {
         of.files().forEach(d -> text.append(d.role()).append(d.current()).append(d.problem()));
         of.addresses().forEach(a -> text.append(a.address()).append(a.reached()).append(a.rival()));
         of.waiting().forEach(w -> text.append(w.part()).append(w.name()));
-        text.append(of.stops()).append(of.frozen());
+        text.append(of.stops())
+                .append(of.frozen())
+                .append(of.overloaded())
+                .append(of.cannotPublish());
         return text.toString();
     }
 
@@ -182,7 +186,9 @@ final class ReportMaker {
                 NodeExplainer.stops(loop.evidence()),
                 seen.files().stream().map(f -> DirectoryView.of(node.name().value(), f)).toList(),
                 s.frozen(),
-                loop.parts().standbyFaults());
+                loop.parts().standbyFaults(),
+                HostLoad.THIS_HOST.lasting().isPresent(),
+                loop.parts().publisher().cannotPublish());
     }
 
     /** For as long as the other node may need it: an age makes every report news. */

@@ -68,12 +68,16 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
             List<String> stops,
             List<DirectoryView> files,
             Boolean frozen,
-            Map<String, Phrase> standbyFaults) {
+            Map<String, Phrase> standbyFaults,
+            Boolean overloaded,
+            Boolean cannotPublish) {
 
         /** One of an earlier version does not tell everything. */
         public OfInstance {
             standbyFaults = standbyFaults == null ? Map.of() : Map.copyOf(standbyFaults);
             frozen = Boolean.TRUE.equals(frozen);
+            overloaded = Boolean.TRUE.equals(overloaded);
+            cannotPublish = Boolean.TRUE.equals(cannotPublish);
             files = files == null ? List.of() : List.copyOf(files);
             stops = stops == null ? List.of() : List.copyOf(stops);
             waiting = waiting == null ? List.of() : List.copyOf(waiting);

@@ -4,6 +4,7 @@ import io.understudy.core.config.service.Probe;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
+import io.understudy.host.load.HostLoad;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
@@ -90,7 +91,7 @@ record ServiceWork(
     private ProbeResult look(SupervisedService service, Epoch asOf) throws InterruptedException {
         ServiceConfiguration configuration = service.configuration();
         ServiceCommands commands = bodies.commands();
-        Duration limit = service.versions().timers().probeLimit();
+        Duration limit = HostLoad.THIS_HOST.extend(service.versions().timers().probeLimit());
         try {
             commands.rotateLog(configuration);
             ProbeResult own = service.body().look(asOf, limit);

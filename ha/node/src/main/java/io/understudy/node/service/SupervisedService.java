@@ -9,6 +9,7 @@ import io.understudy.core.service.Endings;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.host.load.HostLoad;
 import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
@@ -275,7 +276,10 @@ final class SupervisedService {
             }
         } else {
             // The process lives: give it the time to come back before it is killed for a restart.
-            down(now, result.problem(), now + spacing());
+            down(
+                    now,
+                    result.problem(),
+                    now + HostLoad.THIS_HOST.extend(Duration.ofNanos(spacing())).toNanos());
         }
     }
 
@@ -417,8 +421,16 @@ final class SupervisedService {
         boolean mayRestart = !handsOff && attemptsLeft && versions.kind().isStarted();
         // Time alone says nothing: on a busy host it passes without a probe.
         boolean hadItsChance =
-                processEnded() || isUnresponsive() && failedProbe - launched >= CHANCE.toNanos();
-        boolean delayOver = now - since >= configuration().delay().toNanos();
+                processEnded()
+                        || isUnresponsive()
+                                && failedProbe - launched
+                                        >= HostLoad.THIS_HOST.extend(CHANCE).toNanos();
+        // A process that has exited is not merely slow.
+        Duration delay =
+                processEnded()
+                        ? configuration().delay()
+                        : HostLoad.THIS_HOST.extend(configuration().delay());
+        boolean delayOver = now - since >= delay.toNanos();
         if (delayOver && !configuration().critical() && !processEnded()) {
             // No move waits for this service, so it gets what a slow probe has kept from it.
             if (!isUnresponsive()) {

@@ -271,15 +271,12 @@ public final class AddressWatch {
 
     private CompletableFuture<Confirmation> probeRoute(
             InstanceName instance, VirtualAddress address) {
-        return recoveries
-                .loop(instance)
-                .filter(loop -> !loop.settings().alone())
-                .flatMap(loop -> heartbeat.observed(loop.settings().peer()))
-                .filter(peer -> peer.contact() == Contact.HEARD)
-                .map(peer -> routes.confirm(address.address(), peer.name()))
+        return members(instance).stream()
+                .findFirst()
+                .map(member -> routes.confirm(address.address(), member))
                 .orElse(
                         CompletableFuture.completedFuture(
-                                Confirmation.unknown("no other node is online")));
+                                Confirmation.unknown("no other member is online")));
     }
 
     /** The other node of the pair first, then whoever is heard. */

@@ -255,6 +255,22 @@ public record ClusterViews(
                         .isPresent();
     }
 
+    /**
+     * Returns whether clients in other subnets do not get to {@code i} on {@code n}, or not yet.
+     */
+    boolean unreachable(NodeName n, InstanceConfiguration i) {
+        return !i.publish().isEmpty()
+                && seen(n, i)
+                        .filter(
+                                of ->
+                                        of.cannotPublish()
+                                                || of.addresses().stream()
+                                                        .anyMatch(
+                                                                ClusterView.Address
+                                                                        ::awaitsConfirmation))
+                        .isPresent();
+    }
+
     /** Returns how the services of {@code i} on {@code n} appear to clients. Cheap as well. */
     Map<String, ClientView> services(NodeName n, InstanceConfiguration i) {
         Map<String, ClientView> byName = new HashMap<>();

@@ -9,6 +9,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PathState;
 import io.understudy.core.peer.PeerFacts;
+import io.understudy.host.load.Overload;
 import io.understudy.node.instance.InstanceParts;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.text.Phrase;
@@ -39,6 +40,20 @@ public record HostFaults(String node) {
             }
         }
         return faults;
+    }
+
+    public List<Fault> load(Optional<Overload> overload) {
+        return overload
+                .map(
+                        found ->
+                                Fault.of(
+                                                "HOST_OVERLOADED",
+                                                Severity.WARNING,
+                                                node,
+                                                Phrase.of("overload." + found.resource()))
+                                        .onNode(node))
+                .stream()
+                .toList();
     }
 
     /** Returns a fault if the guard cannot send lease renewals. */

@@ -88,7 +88,11 @@ public final class Measurements {
         for (GroupConfiguration group : configurations.groups()) {
             for (InstanceConfiguration instance : group.instances()) {
                 Optional<NodeName> holder = views.active(instance);
-                Optional<NodeName> active = holder.filter(n -> !views.degraded(n, instance));
+                Optional<NodeName> active =
+                        holder.filter(
+                                n ->
+                                        !views.degraded(n, instance)
+                                                && !views.unreachable(n, instance));
                 Optional<Long> heard =
                         active.isPresent()
                                 ? Optional.empty()

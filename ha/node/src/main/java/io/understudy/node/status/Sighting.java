@@ -234,6 +234,10 @@ final class Sighting {
     private Set<String> obstacles(NodeName standby, Optional<NodeName> active) {
         Set<String> found = new TreeSet<>();
         active.flatMap(this::byVoters).ifPresent(found::add);
+        if (active.isPresent()
+                && seen(standby).filter(NodeReport.OfInstance::cannotPublish).isPresent()) {
+            found.add("CANNOT_PUBLISH");
+        }
         if (standby.equals(self) && loop.isPresent()) {
             loop.get().obstacles().forEach(obstacle -> found.add(obstacle.name()));
             if (active.isPresent()) {

@@ -59,7 +59,9 @@ class KnownTest {
                         List.of(),
                         List.of(),
                         false,
-                        Map.of());
+                        Map.of(),
+                        false,
+                        false);
         Situation justStarted = Situation.begin(new Moment(0));
         Known known = Known.of(Optional.of(justStarted), Optional.empty(), Optional.of(report));
         assertEquals(Optional.of(entry), known.ledger());
