@@ -130,6 +130,12 @@
       <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>7.1.0</version>
+      <scope>test</scope>
+    </dependency>
     <!-- setns: a thread's sockets in a namespace of the lab. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>

@@ -81,6 +81,18 @@ public record BuiltDistribution(Path home, Jdk jdk) {
                         "-XX:-UsePerfData",
                         "-Xshare:auto",
                         "-Xmx48m"));
+        if (System.getProperty("user.name").equals("root")
+                && !arguments.isEmpty()
+                && List.of("node", "witness").contains(arguments.get(0))) {
+            // As in bin/understudy.
+            command.addAll(
+                    List.of(
+                            "-XX:ThreadPriorityPolicy=1",
+                            "-XX:CompilerThreadPriority=0",
+                            "-XX:JavaPriority10_To_OSPriority=-15",
+                            "-XX:JavaPriority9_To_OSPriority=-10",
+                            "-Dunderstudy.urgent=true"));
+        }
         Path archive = home.resolve("cache/command-" + jdk.version() + ".jsa");
         if (Files.exists(archive)) {
             String silent = jdk.feature() < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off";

@@ -9,8 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.understudy.systemtests.lab.ClientLoop;
+import io.understudy.systemtests.lab.Lab;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +39,10 @@ class HostShutdownIT {
 
     private static final String UNIT =
             """
-            printf '[Service]\\nExecStart=/bin/sleep infinity\\nExecStop=/bin/sh -c "echo unit >>/root/stops"\\n' > /etc/systemd/system/app.service
+            install /tmp/nginx /usr/sbin/
+            mkdir -p /var/lib/nginx /var/log/nginx
+            echo 'daemon off; events {} http { server { listen 8099; return 200; } }' > /etc/app.conf
+            printf '[Service]\\nExecStart=/usr/sbin/nginx -c /etc/app.conf\\nExecStop=/bin/sh -c "echo unit >>/root/stops"\\n' > /etc/systemd/system/app.service
             systemctl daemon-reload
             """;
 
@@ -46,6 +54,13 @@ class HostShutdownIT {
     private String standby;
 
     private void addTheUnit() throws IOException {
+        // The servers are minimal installations.
+        Path nginx =
+                Files.copy(
+                        Path.of("/usr/sbin/nginx"),
+                        Path.of("target/nginx").toAbsolutePath(),
+                        StandardCopyOption.REPLACE_EXISTING);
+        Layout.NODES.forEach(node -> hosts.download(node, List.of(nginx)));
         Layout.NODES.forEach(node -> hosts.type(node, UNIT));
         String file =
                 hosts.type(
@@ -58,7 +73,7 @@ class HostShutdownIT {
         services.addObject().put("name", "app").put("kind", "systemd").put("unit", "app.service");
         group.withObject("/instances/0/hooks/before-stop")
                 .putArray("run")
-                .add("sh")
+                .add("/bin/sh")
                 .add("-c")
                 .add("echo hook >>/root/stops");
         hosts.type(
@@ -108,10 +123,25 @@ class HostShutdownIT {
     void theStandbyServesWhileTheActiveHostIsOff() throws IOException {
         RadiusLogins logins = RadiusLogins.start(site.pair());
         long began = System.nanoTime();
-        shutDown(List.of(active));
-
-        load.assertNothingLost();
-        awaitUnitOn(standby);
+        try (ClientLoop curl =
+                hosts.lab()
+                        .asClient(
+                                () ->
+                                        ClientLoop.requests(
+                                                "curl",
+                                                ClientLoop.program(
+                                                        "curl",
+                                                        "-fisS",
+                                                        "--noproxy",
+                                                        "*",
+                                                        "http://" + Lab.VIRTUAL_4 + ":8099/")))) {
+            curl.awaitServed(began);
+            shutDown(List.of(active));
+            load.assertNothingLost();
+            awaitUnitOn(standby);
+            curl.awaitServed(System.nanoTime());
+            assertEquals(List.of(), curl.failuresSince(began));
+        }
         logins.assertAllAccepted("a shutdown of the active host", Duration.ofSeconds(1));
         Timing.record(
                 "no write during a shutdown of the active host",

@@ -49,6 +49,9 @@ class RollingUpgradeIT {
                                 (host, lines) -> {
                                     if (Layout.NODES.contains(host)) {
                                         site.awaitRedundancy();
+                                        if (host.equals(ALPHA) && lines.contains("--hand-over")) {
+                                            assertAnOlderStandbyIsNamed(site);
+                                        }
                                         hosts.type(host, lines);
                                     }
                                 });
@@ -67,5 +70,11 @@ class RollingUpgradeIT {
                 assertFalse(processes.contains(oldBuild), processes);
             }
         }
+    }
+
+    private static void assertAnOlderStandbyIsNamed(QuickStart site) {
+        site.hosts().type(BETA, "understudy switchover radius --wait 60s");
+        site.pair().awaitOutput(BETA, "understudy alarms --json", "alpha runs an earlier release");
+        site.bringHome();
     }
 }

@@ -122,6 +122,16 @@ final class Sites implements AutoCloseable {
         return Tool.run("birdc -s " + socket() + " " + command);
     }
 
+    void acceptFromAlpha(boolean accept) throws IOException {
+        Files.writeString(
+                hosts.directory().resolve("bird.conf"),
+                accept
+                        ? ROUTER
+                        : ROUTER.replace("import where", "import where proto != \"alpha\" &&"));
+        router("configure");
+        awaitSessions();
+    }
+
     void onRouter(String command) {
         Tool.run("", hosts.lab().place(Wires.GATEWAY).command(List.of(command.split(" ", -1))));
     }

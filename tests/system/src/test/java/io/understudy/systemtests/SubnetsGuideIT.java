@@ -6,11 +6,14 @@ import static io.understudy.systemtests.Layout.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.systemtests.lab.AddressSightings;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +67,9 @@ class SubnetsGuideIT {
                 sites.awaitName(BETA);
                 addHook();
                 routingFaultsAreAlarms();
+                aRehearsalFailsIfTheRouterRejectsTheAddress();
+                aLongHoldTimeFailsTheCheck();
+                anExistingSessionKeepsItsRoutes();
                 nameServerIsAwayDuringAMove();
                 activeSiteIsCutOff();
                 load.assertNothingLost();
@@ -115,11 +121,15 @@ class SubnetsGuideIT {
         assertRefused(
                 "understudy publish check nms",
                 "alpha routed 10.77.100.10: FAILED. Neither BIRD nor");
+        assertRefused("understudy failback nms", "Clients could not reach nms on alpha");
         awaitAlarm("PUBLISH_NOT_READY");
+        pair.awaitOutput(
+                BETA, "understudy status || true", "would\\s+not\\s+follow|cannot\\s+direct");
         hosts.type(ALPHA, "systemctl start bird");
 
         hosts.type(BETA, "vtysh -c configure -c 'ip prefix-list understudy seq 1 deny any'");
         awaitAlarm("FRR does not announce 10.77.100.10");
+        awaitAlarm("you can also run: understudy switchover nms");
         hosts.type(BETA, "vtysh -c configure -c 'no ip prefix-list understudy seq 1 deny any'");
         sites.awaitReady(BETA);
 
@@ -131,6 +141,58 @@ class SubnetsGuideIT {
         assertEquals(epoch, sites.epoch(BETA), "a failure to publish moves nothing");
     }
 
+    private void aRehearsalFailsIfTheRouterRejectsTheAddress() throws IOException {
+        sites.acceptFromAlpha(false);
+        assertRefused("understudy rehearse run nms --stay 10m --yes", "Other hosts do not reach");
+        sites.acceptFromAlpha(true);
+        sites.awaitReady(BETA);
+    }
+
+    private void aLongHoldTimeFailsTheCheck() {
+        String bird =
+                "sed -i 's/hold time .*/hold time %d;/' /etc/bird/bird.conf; systemctl restart bird";
+        String frr =
+                "vtysh -c configure -c 'router bgp' -c 'neighbor 10.77.2.254 timers 1 %d' -c 'do clear bgp *'";
+        hosts.type(ALPHA, bird.formatted(90));
+        hosts.type(BETA, frr.formatted(80));
+        pair.awaitOutput(
+                ALPHA,
+                "understudy publish check nms 2>&1  | tr -s '\\n ' ' '",
+                "hold time of 90 s.*hold time of 80 s");
+        hosts.type(ALPHA, bird.formatted(6));
+        hosts.type(BETA, frr.formatted(6));
+        sites.awaitSessions();
+        sites.awaitReady(BETA);
+    }
+
+    private void anExistingSessionKeepsItsRoutes() throws IOException {
+        hosts.type(
+                BETA,
+                """
+                ip route add blackhole 10.77.100.77/32
+                vtysh -c configure -c 'ip prefix-list site permit 10.77.100.77/32' -c 'route-map OUT permit 10' -c 'match ip address prefix-list site' \\
+                  -c 'router bgp' -c 'address-family ipv4 unicast' -c 'no redistribute connected' -c 'redistribute kernel' -c 'neighbor 10.77.2.254 route-map OUT out'
+                """);
+        awaitRoutes(false);
+        String lines =
+                hosts.section(Sites.PAGE, "An existing BGP session")
+                        .replaceFirst("(?s).*```text\n(.*?)```.*", "$1");
+        hosts.type(BETA, "cat > more.conf <<'END'\n" + lines + "END\nvtysh -f more.conf");
+        awaitRoutes(true);
+        sites.awaitReady(BETA);
+    }
+
+    private void awaitRoutes(boolean ours) {
+        Await.until(
+                "the router's routes",
+                BareHosts.LIMIT,
+                () -> sites.router("show route"),
+                () -> {
+                    String routes = sites.router("show route");
+                    return routes.contains("10.77.100.77") && routes.contains(Sites.ROUTED) == ours;
+                });
+    }
+
     private void awaitAlarm(String text) {
         pair.awaitOutput(BETA, "understudy alarms --json", text);
         String status = hosts.type(BETA, "understudy status || true");
@@ -139,7 +201,8 @@ class SubnetsGuideIT {
 
     private void nameServerIsAwayDuringAMove() {
         hosts.type(CLIENT, "systemctl kill named");
-        hosts.type(ALPHA, "understudy failback nms --wait 2m");
+        assertRefused("understudy failback nms", "Clients could not reach nms on alpha");
+        hosts.type(ALPHA, "understudy failback nms --accept-loss --wait 2m");
         awaitAlarm("PUBLISH_FAILED");
         assertNotEquals(0, curl("10.77.2.1"), "the name still leads to beta, whose port is closed");
         hosts.type(CLIENT, "systemctl restart named");
@@ -166,15 +229,25 @@ class SubnetsGuideIT {
     }
 
     private void activeHostLosesPower(WriteLoad load) throws IOException {
+        Socket idle = hosts.lab().asClient(() -> new Socket(Sites.ROUTED, 8000));
+        Await.pass(Duration.ofSeconds(5));
         load.awaitWrites();
         long began = System.nanoTime();
         hosts.lab().cutPower(BETA);
         sites.recordRoutedOutage("a power loss with a witness at 80 ms", began);
+        try (idle) {
+            idle.setSoTimeout(60_000);
+            assertThrows(SocketException.class, () -> idle.getInputStream().read());
+        }
         load.assertNothingLost();
         Timing.record(
                 "no write after a power loss with a witness at 80 ms",
                 load.outageSince(began),
                 Duration.ofSeconds(11));
         sites.awaitName(ALPHA);
+        pair.awaitOutput(
+                ALPHA,
+                "understudy status --json || true",
+                "CONFIRMED\",\\s*\"by\"\\s*:\\s*\"witness");
     }
 }

@@ -59,6 +59,9 @@ record Batch(List<TestClass> classes) {
 
     /** The safety set asserts deadlines, and campaigns measure. */
     boolean runsAlone() {
-        return first().tier() == Tier.SAFETY || first().tier() == Tier.CAMPAIGN;
+        return first().tier() == Tier.SAFETY
+                || first().tier() == Tier.CAMPAIGN
+                // It saturates the host.
+                || first().name().endsWith(".OverloadIT");
     }
 }

@@ -253,7 +253,7 @@ public enum LabFault {
         };
     }
 
-    private static long service(Cluster cluster, String node) {
+    static long service(Cluster cluster, String node) {
         return Await.value(
                         "the service runs on " + node,
                         Duration.ofSeconds(10),
