@@ -154,7 +154,10 @@ class ReplicatedConfigurationTest {
         eventually(
                 "fetched again",
                 () -> members.get(BETA).it.current().equals(Optional.of(document)));
-        assertEquals(2, alarms.stream().filter(a -> a.contains("damaged")).count());
+        // The other two voters may answer before its own has read the file.
+        eventually(
+                "both alarms",
+                () -> alarms.stream().filter(a -> a.contains("damaged")).count() == 2);
         try (Stream<Path> kept = Files.list(directory.resolve("beta/voter"))) {
             assertTrue(kept.anyMatch(p -> p.toString().endsWith("group.damaged")));
         }
