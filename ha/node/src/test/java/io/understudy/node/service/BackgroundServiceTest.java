@@ -166,7 +166,8 @@ class BackgroundServiceTest {
         assertTrue(problem.contains("must stay in the foreground"), problem);
         assertEquals(0, services.facts().get(0).restarts(), "it is in vain to start it again");
         services.stopAll(StopMode.ORDERLY).toCompletableFuture().get();
-        assertTrue(!lives(left()), "it goes on where its service is stopped");
+        // An exiting process loses its mark a moment before it ends.
+        Wait.until("the end of what was left", LIMIT, () -> !lives(left()));
     }
 
     private static ServiceCondition condition(ServiceRunner services) {
@@ -184,7 +185,7 @@ class BackgroundServiceTest {
         long pid = left();
         assertTrue(lives(pid), "it ended while its service was running");
         services.stopAll(StopMode.ORDERLY).toCompletableFuture().get();
-        assertTrue(!lives(pid), "it goes on where its service is stopped");
+        Wait.until("the end of what was left", LIMIT, () -> !lives(pid));
     }
 
     @Test
