@@ -42,7 +42,7 @@ class HostShutdownIT {
             install /tmp/nginx /usr/sbin/
             mkdir -p /var/lib/nginx /var/log/nginx
             echo 'daemon off; events {} http { server { listen 8099; return 200; } }' > /etc/app.conf
-            printf '[Service]\\nExecStart=/usr/sbin/nginx -c /etc/app.conf\\nExecStop=/bin/sh -c "echo unit >>/root/stops"\\n' > /etc/systemd/system/app.service
+            printf '[Service]\\nExecStart=/usr/sbin/nginx -c /etc/app.conf\\nExecStop=/bin/sh -c "echo unit >>/var/stops"\\n' > /etc/systemd/system/app.service
             systemctl daemon-reload
             """;
 
@@ -75,7 +75,7 @@ class HostShutdownIT {
                 .putArray("run")
                 .add("/bin/sh")
                 .add("-c")
-                .add("echo hook >>/root/stops");
+                .add("echo hook >>/var/stops");
         hosts.type(
                 ALPHA,
                 "cat > group.yaml <<'END'\n" + group + "\nEND\nunderstudy apply -f group.yaml");
@@ -151,7 +151,7 @@ class HostShutdownIT {
 
         powerOn(List.of(active));
         assertEquals(standby, site.awaitRedundancy());
-        assertEquals("hook\nunit", hosts.type(active, "tail -n 2 /root/stops").strip());
+        assertEquals("hook\nunit", hosts.type(active, "tail -n 2 /var/stops").strip());
     }
 
     @Test
