@@ -88,7 +88,7 @@ class ContainersGuideIT {
             aHungAppServerSilencesItBeforeTheStandbyStarts(BETA, ALPHA);
             aStartInFlightNeverRunsAfterTheLease(ALPHA, BETA);
             aStartInFlightNeverRunsAfterTheLease(BETA, ALPHA);
-            itStaysDownAfterAReboot();
+            aPowerLossResetsItsClientsAndItStaysDown();
         }
     }
 
@@ -254,11 +254,16 @@ class ContainersGuideIT {
         assertTrue(lastTick(active) < firstOnStandby, active + " ran beside " + standby);
     }
 
-    private void itStaysDownAfterAReboot() throws IOException {
+    private void aPowerLossResetsItsClientsAndItStaysDown() throws IOException {
         hosts.type(BETA, "rm -f /var/ticks/log");
+        hosts.type(
+                CLIENT, "systemd-run --quiet bash -c 'cat </dev/tcp/10.77.0.101/8000 2>/run/idle'");
+        pair.awaitOutput(CLIENT, "ss -Htn state established", "10.77.0.101:8000");
+        // The standby learns of the connection.
+        Await.pass(Duration.ofSeconds(2));
         engines.powerCycle(ALPHA);
-
         double firstOnStandby = awaitFirstTick(BETA);
+        pair.awaitOutput(CLIENT, "cat /run/idle", "reset by peer");
         assertEquals("", engines.run(ALPHA, "ps --quiet"));
         assertTrue(lastTick(ALPHA) < firstOnStandby);
     }

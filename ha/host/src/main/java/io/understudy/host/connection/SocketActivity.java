@@ -29,9 +29,15 @@ public record SocketActivity(
             return sinceSentMillis > millis && awaitsAnswer();
         }
         return queued
+                || awaitsRequest()
                 || awaitsAnswer()
                 || Math.min(sinceReceivedMillis, sinceSentMillis)
                         < PAUSE_MILLIS + 2 * roundTripMillis;
+    }
+
+    /** A busy client may be slow to send on a new connection, above all on one that was held. */
+    private boolean awaitsRequest() {
+        return segmentsIn == 0 && segmentsOut == 0 && sinceReceivedMillis < UNANSWERED_MILLIS;
     }
 
     private boolean awaitsAnswer() {

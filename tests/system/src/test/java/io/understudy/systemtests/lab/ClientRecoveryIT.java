@@ -100,6 +100,7 @@ class ClientRecoveryIT {
                             active = Layout.other(active);
                             pair.cluster().awaitWhole(active);
                             curl.awaitServed(System.nanoTime());
+                            assertEquals(List.of(), curl.failuresSince(start), "move " + move);
                         }
                         pair.command(active, "service", "restart", Layout.INSTANCE, "nginx");
                         // The last retransmissions of held connections.
@@ -133,6 +134,24 @@ class ClientRecoveryIT {
                         RealClients.curl(RealClients.URL + "slow").run(() -> {});
                     } finally {
                         backend.stop(0);
+                    }
+                    pair.cluster().awaitWhole(Layout.other(active));
+                });
+    }
+
+    @Test
+    @Order(2)
+    void aClientThatIsSlowToSendIsAnswered() throws IOException {
+        run(
+                "slow-client",
+                active -> {
+                    try (Socket socket = new Socket(Lab.VIRTUAL_4, 8000)) {
+                        socket.setSoTimeout(30_000);
+                        pair.cluster().node(active).act("switchover");
+                        Await.pass(Duration.ofSeconds(1));
+                        socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(UTF_8));
+                        String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
+                        assertTrue(answer.endsWith(active + "\n"), answer);
                     }
                     pair.cluster().awaitWhole(Layout.other(active));
                 });

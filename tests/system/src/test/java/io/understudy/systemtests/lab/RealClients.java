@@ -83,7 +83,14 @@ record RealClients(Lab lab) {
     }
 
     static ClientLoop.Session curl(String url) {
-        return ClientLoop.program("curl", "-fsS", "--noproxy", "*", url);
+        return ClientLoop.program(
+                "curl",
+                "-fsS",
+                "-w",
+                "%{stderr}connected at %{time_connect} s, sent at %{time_pretransfer}, ended at %{time_total}",
+                "--noproxy",
+                "*",
+                url);
     }
 
     ClientLoop.Session psql(String host, int port, String database, String... statements)
