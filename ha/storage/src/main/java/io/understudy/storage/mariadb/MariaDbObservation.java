@@ -12,7 +12,9 @@ import io.understudy.storage.replica.DegradedCondition;
 import io.understudy.storage.replica.WriteCheck;
 import io.understudy.text.Phrase;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,7 +70,7 @@ final class MariaDbObservation {
         this.connections = new ConnectionCounter(Connections::isServerFull, nanos);
         this.place = replica.place();
         this.replica = replica;
-        this.writes = new WriteCheck(place, nanos, this::writeObstacle);
+        this.writes = new WriteCheck(place, nanos, this::writeObstacle, this::tryWrite);
         this.own = replica.own();
         this.standby = standby;
         this.nanos = nanos;
@@ -221,6 +223,20 @@ final class MariaDbObservation {
                                                         >= BLOCKED_SECONDS)
                         .map(row -> "SHOW PROCESSLIST: " + row.get("State"))
                         .findFirst();
+    }
+
+    /** Uses a new session, which gets the same global settings as an application's. */
+    private void tryWrite() throws SQLException {
+        Connection connection = own.open(ANSWER);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "SET autocommit = 0, lock_wait_timeout = 10, innodb_lock_wait_timeout = 10");
+            statement.execute(
+                    "INSERT INTO " + MariaDbSettings.SCHEMA + ".state VALUES ('write-check', '')");
+            statement.execute("ROLLBACK");
+        } finally {
+            own.discard(connection);
+        }
     }
 
     private ConnectionUsage countConnections(int limit) throws SQLException {

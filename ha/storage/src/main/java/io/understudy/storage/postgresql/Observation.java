@@ -76,6 +76,7 @@ final class Observation {
     Observation(DatabasePlace place, Sessions own, DatabaseEvents events, LongSupplier nanos) {
         this.degraded = new DegradedCondition(events, nanos);
         this.connections = new ConnectionCounter(Sessions::isServerFull, nanos);
+        TrialWrite trial = new TrialWrite(place.name());
         this.writes =
                 new WriteCheck(
                         place,
@@ -84,7 +85,8 @@ final class Observation {
                                 own.run(
                                         ANSWER,
                                         connection ->
-                                                WriteObstacles.find(connection, place.name())));
+                                                WriteObstacles.find(connection, place.name())),
+                        () -> own.run(ANSWER, trial));
         this.place = place;
         this.own = own;
         this.nanos = nanos;

@@ -33,6 +33,7 @@ import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.testsupport.FreePorts;
+import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -175,6 +176,22 @@ final class EnginePair implements AutoCloseable {
                         DatabaseFacts facts = engine.observe();
                         assertNotEquals(DatabaseRole.FAILED, facts.role(), facts::toString);
                         return reported(code).size() >= count;
+                    });
+        }
+
+        /** Waits until the reason for refused writes matches; it is empty if there is none. */
+        void awaitWriteProblem(String pattern) throws Exception {
+            Wait.until(
+                    pattern,
+                    LIMIT,
+                    () -> {
+                        skip(Duration.ofMillis(200));
+                        return engine.observe()
+                                .notice()
+                                .map(Phrase::toString)
+                                .filter(text -> text.contains("writes"))
+                                .orElse("")
+                                .matches(pattern);
                     });
         }
 

@@ -3,6 +3,7 @@ package io.understudy.storage.contract;
 import static io.understudy.storage.contract.EnginePair.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -496,34 +497,25 @@ class MariaDbTest extends AdoptionContract {
     void aPrimaryThatRefusesWritesIsNamed() throws Exception {
         pair.pair();
         alpha.site().admin("SET GLOBAL tx_read_only = ON");
-        awaitNotice(".*read_only = ON.*");
+        alpha.awaitWriteProblem(".*read_only = ON.*");
         alpha.site()
                 .admin(
                         "SET GLOBAL tx_read_only = OFF; SET tx_read_only = OFF; GRANT RELOAD ON *.* TO app");
-        awaitNotice("");
+        alpha.awaitWriteProblem("");
+        alpha.site()
+                .admin(
+                        "SET GLOBAL binlog_format = STATEMENT, GLOBAL tx_isolation = 'READ-COMMITTED'");
+        assertThrows(SQLException.class, () -> alpha.sql("INSERT INTO items VALUES (-1)"));
+        alpha.awaitWriteProblem(".*BINLOG_FORMAT = STATEMENT.*");
+        alpha.site().admin("SET GLOBAL binlog_format = ROW");
+        alpha.awaitWriteProblem("");
         try (Writers writers = new Writers(pair);
                 Connection backup = alpha.connect();
                 Statement statement = backup.createStatement()) {
             writers.awaitProgress();
             statement.execute("FLUSH TABLES WITH READ LOCK");
-            awaitNotice(".*backup lock.*");
+            alpha.awaitWriteProblem(".*backup lock.*");
         }
-        awaitNotice("");
-    }
-
-    private void awaitNotice(String pattern) throws Exception {
-        Wait.until(
-                pattern,
-                EnginePair.LIMIT,
-                () -> {
-                    pair.skip(Duration.ofMillis(200));
-                    return alpha.engine
-                            .observe()
-                            .notice()
-                            .map(Phrase::toString)
-                            .filter(text -> text.contains("writes"))
-                            .orElse("")
-                            .matches(pattern);
-                });
+        alpha.awaitWriteProblem("");
     }
 }

@@ -297,28 +297,23 @@ class PostgresRecoveryTest {
         for (String scope : List.of("ROLE app", "DATABASE app")) {
             alpha.site().admin("ALTER " + scope + " SET default_transaction_read_only = on");
             assertThrows(SQLException.class, () -> alpha.sql("INSERT INTO items VALUES (1)"));
-            awaitNotice(".*ALTER " + scope + ".*");
+            alpha.awaitWriteProblem(".*ALTER " + scope + ".*");
             alpha.site().admin("SET TRANSACTION READ WRITE; ALTER " + scope + " RESET ALL");
-            awaitNotice("");
+            alpha.awaitWriteProblem("");
         }
+        changeModeOfDatabases("u-w");
+        assertThrows(SQLException.class, () -> alpha.sql("CREATE TABLE more (id int)"));
+        alpha.awaitWriteProblem(".*Permission denied.*");
+        changeModeOfDatabases("u+w");
+        alpha.awaitWriteProblem("");
         alpha.site().configure("default_transaction_read_only = on\n");
         alpha.site().admin("SELECT pg_reload_conf()");
-        awaitNotice(".*default_transaction_read_only = on.*");
+        alpha.awaitWriteProblem(".*default_transaction_read_only = on.*");
     }
 
-    private void awaitNotice(String pattern) throws Exception {
-        Wait.until(
-                pattern,
-                EnginePair.LIMIT,
-                () -> {
-                    pair.skip(Duration.ofMillis(200));
-                    return alpha.engine
-                            .observe()
-                            .notice()
-                            .map(Phrase::toString)
-                            .filter(text -> text.contains("writes"))
-                            .orElse("")
-                            .matches(pattern);
-                });
+    private void changeModeOfDatabases(String mode) throws Exception {
+        Installation.run(
+                new ProcessBuilder(
+                        "sh", "-c", "chmod " + mode + " \"$0\"/base/*", alpha.data().toString()));
     }
 }
