@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.ResourceBundle;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,12 +19,12 @@ public final class LegacyMessages {
 
     private static final Pattern PLACE = Pattern.compile("\\{([0-9])\\}");
 
-    /** With these the keys of such texts begin. */
-    private static final List<String> KINDS = List.of("heard.", "trouble.", "copy.");
+    /** A frozen copy, so that the live texts can be reworded. */
+    private static final String RELEASED = "io.understudy.legacy.english";
 
     /** Those with the most words come first, as one may be the beginning of another. */
     private static final List<LegacyMessages> ALL =
-            texts(Locale.ENGLISH).entrySet().stream()
+            texts().entrySet().stream()
                     .sorted(Comparator.comparingInt(text -> -words(text.getValue())))
                     .map(text -> new LegacyMessages(text.getKey(), text.getValue()))
                     .toList();
@@ -53,10 +54,11 @@ public final class LegacyMessages {
         return PLACE.matcher(english).replaceAll("").length();
     }
 
-    /** Returns the texts of all phrases that can be read back, by their keys. */
-    static Map<String, String> texts(Locale locale) {
-        Map<String, String> texts = new TreeMap<>(Phrase.texts(locale));
-        texts.keySet().removeIf(key -> KINDS.stream().noneMatch(key::startsWith));
+    /** Returns the released English texts by their keys. */
+    static Map<String, String> texts() {
+        ResourceBundle released = ResourceBundle.getBundle(RELEASED, Locale.ROOT);
+        Map<String, String> texts = new TreeMap<>();
+        released.keySet().forEach(key -> texts.put(key, released.getString(key)));
         return texts;
     }
 

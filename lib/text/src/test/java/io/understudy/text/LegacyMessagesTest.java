@@ -1,6 +1,7 @@
 package io.understudy.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Locale;
 import java.util.Map;
@@ -29,18 +30,15 @@ class LegacyMessagesTest {
     }
 
     @Test
-    void everySentenceThatIsReadBackIsReadAsItself() {
-        LegacyMessages.texts(Locale.ENGLISH)
+    void everyReleasedSentenceIsShownInTheCurrentWording() {
+        LegacyMessages.texts()
                 .forEach(
                         (key, text) -> {
-                            Phrase said = Phrase.of(key, "v0", "v1", "v2", "v3");
-                            assertEquals(
-                                    said.toString(),
-                                    LegacyMessages.parse(said.toString()).toString());
-                            assertEquals(
-                                    said.in(Locale.JAPAN),
-                                    LegacyMessages.parse(said.toString()).in(Locale.JAPAN),
-                                    key);
+                            Phrase current = Phrase.of(key, "v0", "v1", "v2", "v3", "v4", "v5");
+                            Phrase read = LegacyMessages.parse(text.replaceAll("\\{(\\d)}", "v$1"));
+                            assertTrue(current.known(), key);
+                            assertEquals(current.toString(), read.toString());
+                            assertEquals(current.in(Locale.JAPAN), read.in(Locale.JAPAN), key);
                         });
     }
 
