@@ -118,7 +118,7 @@ function confirmation(kind, instance, can, moves, copies) {
       h("input", { type: "checkbox", id: "ask-loss" }), " ",
       h("span", {}, t("action.skip-last-copy"), " ", h("small", {}, moveLoss(copies, can.target)))),
     h("details", {}, h("summary", {}, t("cost.command")),
-      command(`understudy ${kind === "FALLBACK" ? "failback" : kind.toLowerCase()} ${instance.name}${can.loss ? " --accept-loss" : ""}`)),
+      command(`understudy ${{ FALLBACK: "failback", RECOVER: "instance recover", RESYNC: "db resync" }[kind] ?? kind.toLowerCase()} ${instance.name}${can.loss ? " --accept-loss" : ""}`)),
     buttons(t("action.now", values), true),
   ];
 }

@@ -1,5 +1,7 @@
 package io.understudy.cli;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -19,8 +21,10 @@ public class CommandGroup implements Callable<Integer> {
      */
     public static CommandLine of(CommandGroup group, String... names) {
         CommandLine line = new CommandLine(group);
+        Map<String, CommandLine> methods = new HashMap<>(line.getSubcommands());
+        methods.keySet().forEach(line.getCommandSpec()::removeSubcommand);
         for (String name : names) {
-            line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));
+            line.addSubcommand(name, methods.get(name));
         }
         return line;
     }

@@ -41,6 +41,7 @@ public final class DurationText {
                 };
         BigDecimal millis = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit));
         return millis.stripTrailingZeros().scale() > 0
+                        || millis.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0
                 ? Optional.empty()
                 : Optional.of(Duration.ofMillis(millis.longValueExact()));
     }

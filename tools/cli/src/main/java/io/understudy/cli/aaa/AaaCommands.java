@@ -6,6 +6,8 @@ import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.compare.CompareCommand;
+import io.understudy.cli.daemon.Daemon;
+import io.understudy.cli.daemon.DaemonGroup;
 import io.understudy.cli.people.TypedPassword;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.NodeOptions;
@@ -17,18 +19,16 @@ import picocli.CommandLine.Parameters;
 
 /** {@code understudy aaa}: the parent of the RADIUS management commands, and the test login. */
 @Command(synopsisSubcommandLabel = "COMMAND")
-public final class AaaCommands extends CommandGroup {
+public final class AaaCommands extends DaemonGroup {
 
     static final String API = "/api/v1/aaa/";
 
-    private final Console console;
-
     private AaaCommands(Console console) {
-        this.console = console;
+        super(console, Daemon.RADIUS);
     }
 
-    /** Adds the commands to the top-level command. */
-    public static void addTo(CommandLine line, Console console) {
+    /** Returns the command with its subcommands. */
+    public static CommandLine create(Console console) {
         CommandLine aaa = new CommandLine(new AaaCommands(console));
         aaa.addSubcommand("compare", new CompareCommand(console));
         aaa.addSubcommand(
@@ -83,7 +83,7 @@ public final class AaaCommands extends CommandGroup {
                 "sessions",
                 CommandGroup.of(
                         new RadiusSessionCommands(console), "list", "disconnect", "change"));
-        line.addSubcommand("aaa", aaa);
+        return aaa;
     }
 
     /** Tests a PAP login. A rejection ends with exit code 1. */

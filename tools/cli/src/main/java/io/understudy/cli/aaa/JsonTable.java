@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.show.LocalTimes;
 import io.understudy.cli.text.Columns;
+import io.understudy.cli.text.Table;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -36,7 +35,7 @@ final class JsonTable {
         for (JsonNode object : objects) {
             rows.add(Stream.of(fields).map(field -> cell(field, object.path(field))).toList());
         }
-        print(rows);
+        Table.print(console, rows);
     }
 
     /** Prints one line per value of an object, leaving out fields that are not set. */
@@ -53,7 +52,7 @@ final class JsonTable {
                 }
             }
         }
-        print(rows);
+        Table.print(console, rows);
     }
 
     private String label(String field) {
@@ -72,21 +71,5 @@ final class JsonTable {
             return "-";
         }
         return TIMES.contains(field) ? LocalTimes.show(text) : text;
-    }
-
-    private void print(List<List<String>> rows) {
-        Map<Integer, Integer> widths = new HashMap<>();
-        for (List<String> row : rows) {
-            for (int i = 0; i < row.size(); i++) {
-                widths.merge(i, Columns.width(row.get(i)), Math::max);
-            }
-        }
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < row.size(); i++) {
-                line.append(Columns.fit(row.get(i), widths.get(i) + 2));
-            }
-            console.out().println(line.toString().stripTrailing());
-        }
     }
 }

@@ -63,7 +63,7 @@ public class ActionCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        Duration limit = waitLimit();
+        Duration limit = Durations.waitLimit(console, wait, USUAL_WAIT);
 
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("acceptLoss", acceptsLoss());
@@ -104,14 +104,6 @@ public class ActionCommand extends RemoteCommand {
             shownAt = System.nanoTime();
             console.out().println(line);
             console.out().flush();
-        }
-    }
-
-    private Duration waitLimit() {
-        try {
-            return wait == null ? USUAL_WAIT : Durations.parse(wait);
-        } catch (IllegalArgumentException e) {
-            throw console.failure(ExitCode.USAGE, "act.bad-wait", wait);
         }
     }
 

@@ -27,7 +27,7 @@ public final class FileSyncCommand extends RemoteCommand {
     private String instance;
 
     @Option(names = "--wait", paramLabel = "DURATION", descriptionKey = "files.wait")
-    private String wait = "5m";
+    private String wait;
 
     public FileSyncCommand(Console console) {
         super(console);
@@ -35,7 +35,9 @@ public final class FileSyncCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        long deadline = System.nanoTime() + waitLimit().toNanos();
+        long deadline =
+                System.nanoTime()
+                        + Durations.waitLimit(console, wait, Duration.ofMinutes(5)).toNanos();
         NodeClient client = node.client(console);
         JsonNode answer = client.post(RestPath.ofInstance(instance) + "/files/sync", Map.of());
         FileSyncView requested = client.as(answer, FileSyncView.class);
@@ -69,13 +71,5 @@ public final class FileSyncCommand extends RemoteCommand {
         return directory.node().equals(requested.node())
                 && directory.round()
                         >= requested.rounds().getOrDefault(directory.path(), Long.MAX_VALUE);
-    }
-
-    private Duration waitLimit() {
-        try {
-            return Durations.parse(wait);
-        } catch (IllegalArgumentException e) {
-            throw console.failure(ExitCode.USAGE, "act.bad-wait", wait);
-        }
     }
 }

@@ -61,7 +61,7 @@ public final class ServiceActCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        Duration limit = waitLimit();
+        Duration limit = Durations.waitLimit(console, wait, USUAL_WAIT);
         NodeClient client = node.client(console);
         ClusterView view = view(client);
         requireForwarding(view);
@@ -123,14 +123,6 @@ public final class ServiceActCommand extends RemoteCommand {
 
     private static boolean isRunning(ClusterView.Service copy) {
         return "RUNNING".equals(copy.condition());
-    }
-
-    private Duration waitLimit() {
-        try {
-            return wait == null ? USUAL_WAIT : Durations.parse(wait);
-        } catch (IllegalArgumentException e) {
-            throw console.failure(ExitCode.USAGE, "act.bad-wait", wait);
-        }
     }
 
     private int await(

@@ -29,7 +29,7 @@ public final class ServicePullCommand extends RemoteCommand {
     private String image;
 
     @Option(names = "--wait", paramLabel = "DURATION", descriptionKey = "service.pull.wait")
-    private String wait = "30m";
+    private String wait;
 
     public ServicePullCommand(Console console) {
         super(console);
@@ -37,7 +37,7 @@ public final class ServicePullCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        Duration limit = waitLimit();
+        Duration limit = Durations.waitLimit(console, wait, Duration.ofMinutes(30));
         NodeClient client = node.client(console);
         String path = RestPath.ofService(instance, service);
         String query = image == null ? "" : "?image=" + RestPath.encoded(image);
@@ -76,13 +76,5 @@ public final class ServicePullCommand extends RemoteCommand {
 
     private static boolean is(JsonNode view, String state) {
         return view.at("/pull/state").asText().equals(state);
-    }
-
-    private Duration waitLimit() {
-        try {
-            return Durations.parse(wait);
-        } catch (IllegalArgumentException e) {
-            throw console.failure(ExitCode.USAGE, "act.bad-wait", wait);
-        }
     }
 }

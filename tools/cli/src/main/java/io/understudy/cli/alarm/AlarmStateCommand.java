@@ -38,10 +38,7 @@ abstract class AlarmStateCommand extends RemoteCommand {
     @Override
     public Integer call() {
         // An ignored --url would send the request to another cluster.
-        if (spec.parent().commandLine().getParseResult().hasMatchedOption("--url")) {
-            throw new ParameterException(
-                    spec.commandLine(), console.messages().text("alarms.url-last", spec.name()));
-        }
+        requireUrlLast(spec, console);
         NodeClient client = node.client(console);
         String path = AlarmsCommand.PATH + "/" + RestPath.encoded(id) + "/" + spec.name();
         JsonNode answer = client.post(path, body());
@@ -99,6 +96,14 @@ abstract class AlarmStateCommand extends RemoteCommand {
         @Override
         Map<String, Object> body() {
             return Map.of();
+        }
+    }
+
+    /** Refuses an address that the parent command has taken: another cluster might answer. */
+    static void requireUrlLast(CommandSpec spec, Console console) {
+        if (spec.parent().commandLine().getParseResult().hasMatchedOption("--url")) {
+            throw new ParameterException(
+                    spec.commandLine(), console.messages().text("alarms.url-last", spec.name()));
         }
     }
 }

@@ -14,6 +14,8 @@ import io.understudy.text.SingleLine;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** {@code understudy check}: the alarms with the output and exit codes of a Nagios plugin. */
 @Command(name = "check", exitCodeOnInvalidInput = 3, exitCodeOnExecutionException = 3)
@@ -30,12 +32,15 @@ public final class CheckCommand extends RemoteCommand {
         UNKNOWN
     }
 
+    @Spec private CommandSpec spec;
+
     public CheckCommand(Console console) {
         super(console);
     }
 
     @Override
     public Integer call() {
+        AlarmStateCommand.requireUrlLast(spec, console);
         try {
             NodeClient client = node.client(console);
             JsonNode answer = client.get(AlarmsCommand.PATH);

@@ -32,14 +32,12 @@ import picocli.CommandLine.Option;
 public final class ArbiterCommands {
     private ArbiterCommands() {}
 
-    /** Registers the commands. */
-    public static void add(CommandLine line, Console console) {
-        line.addSubcommand(
-                "arbiter",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new Check(console))
-                        .addSubcommand(new Prepare(console))
-                        .addSubcommand(new Drill(console)));
+    /** Returns the command with its subcommands. */
+    public static CommandLine create(Console console) {
+        return new CommandLine(new CommandGroup())
+                .addSubcommand(new Check(console))
+                .addSubcommand(new Prepare(console))
+                .addSubcommand(new Drill(console));
     }
 
     abstract static class Local implements Callable<Integer> {

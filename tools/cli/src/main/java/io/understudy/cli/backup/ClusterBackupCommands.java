@@ -5,12 +5,12 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
-import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.remote.NodeClient;
+import io.understudy.cli.remote.NodeOptions;
 import io.understudy.cli.remote.RestPath;
 import io.understudy.cli.show.Bytes;
 import io.understudy.cli.text.Columns;
@@ -27,9 +27,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine;
 
-/** Registers the commands of {@code understudy cluster-backup}. */
+/** Requests and output that the commands for cluster backups share. */
 public final class ClusterBackupCommands {
 
     /** The REST resource. */
@@ -38,29 +37,44 @@ public final class ClusterBackupCommands {
     /** A request that tests a target or asks another node may take this long. */
     static final Duration START_LIMIT = Duration.ofSeconds(60);
 
-    private static final Duration LIMIT = Duration.ofHours(24);
+    /** How long a command waits for a run by default. */
+    public static final Duration LIMIT = Duration.ofHours(24);
+
     private static final long POLL_MILLIS = 500;
     private static final int PROGRESS_WIDTH = 12;
 
     private ClusterBackupCommands() {}
 
-    /** Adds the commands. */
-    public static void add(CommandLine line, Console console) {
-        CommandLine group = new CommandLine(new CommandGroup());
-        group.addSubcommand(new CreateBackupCommand(console));
-        group.addSubcommand(new VerifyBackupCommand(console));
-        group.addSubcommand(new RestoreClusterCommand(console));
-        group.addSubcommand(new ScheduleBackupCommand(console));
-        group.addSubcommand(new ListBackupsCommand(console));
-        group.addSubcommand(new CoverageCommand(console));
-        group.addSubcommand(new RunBackupCommand(console));
-        group.addSubcommand(new RestoreDrillCommand(console));
-        group.addSubcommand(new RecoverCommand(console));
-        group.addSubcommand(new ReplaceLiveCommand(console));
-        group.addSubcommand(new DiscardCommand(console));
-        group.addSubcommand(new RestoreDatabaseCommand(console));
-        group.addSubcommand(new ExportDatabaseCommand(console));
-        line.addSubcommand("cluster-backup", group);
+    /** Makes a backup now, into the places of the schedule. */
+    public static void backUp(Console console, NodeOptions node, Duration limit)
+            throws InterruptedException {
+        JsonNode run = run(console, node.client(console), "/archives", Map.of(), limit);
+        node.tell(
+                console,
+                run,
+                () -> {
+                    run.path("warnings")
+                            .forEach(
+                                    warning ->
+                                            console.out()
+                                                    .println(Columns.printable(warning.asText())));
+                    console.say(
+                            "archive.ran", run.path("archive").asText(), run.path("node").asText());
+                });
+    }
+
+    /** Restores the newest backup beside the live data, reads it and deletes it. */
+    public static void drill(Console console, NodeOptions node, Duration limit)
+            throws InterruptedException {
+        JsonNode run = run(console, node.client(console), "/drills", Map.of(), limit);
+        node.tell(
+                console,
+                run,
+                () ->
+                        console.say(
+                                "archive.drilled",
+                                run.path("archive").asText(),
+                                run.path("node").asText()));
     }
 
     static Passphrase passphrase(Console console, Path file) {
@@ -93,13 +107,13 @@ public final class ClusterBackupCommands {
     }
 
     /** Waits for a run, and throws if it fails. On a terminal it shows the progress. */
-    static JsonNode await(Console console, NodeClient client, JsonNode begun)
+    static JsonNode await(Console console, NodeClient client, JsonNode begun, Duration limit)
             throws InterruptedException {
         String path = PATH + "/runs/" + begun.path("id").asText();
         long start = System.nanoTime();
         JsonNode run = client.get(path);
         while (run.path("state").asText().equals("RUNNING")) {
-            if (System.nanoTime() - start > LIMIT.toNanos()) {
+            if (System.nanoTime() - start > limit.toNanos()) {
                 throw console.failure(ExitCode.IN_PROGRESS, "archive.still-running");
             }
             if (console.terminal() && run.path("bytes").asLong() > 0) {
@@ -121,8 +135,14 @@ public final class ClusterBackupCommands {
     /** Starts a run, and waits for it. */
     static JsonNode run(Console console, NodeClient any, String path, Map<String, ?> body)
             throws InterruptedException {
+        return run(console, any, path, body, LIMIT);
+    }
+
+    private static JsonNode run(
+            Console console, NodeClient any, String path, Map<String, ?> body, Duration limit)
+            throws InterruptedException {
         JsonNode begun = any.waiting(START_LIMIT).post(PATH + path, body);
-        return await(console, any.staying(), begun);
+        return await(console, any.staying(), begun, limit);
     }
 
     /**

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code understudy cluster-backup create}: has a node write an archive, and moves it here. */
 @Command(name = "create")
-final class CreateBackupCommand extends RemoteCommand {
+public final class CreateBackupCommand extends RemoteCommand {
 
     private static final String ARCHIVES = ClusterBackupCommands.PATH + "/archives";
 
@@ -39,7 +39,7 @@ final class CreateBackupCommand extends RemoteCommand {
             descriptionKey = "archive.option.passphrase")
     private Path passphraseFile;
 
-    CreateBackupCommand(Console console) {
+    public CreateBackupCommand(Console console) {
         super(console);
     }
 
@@ -76,7 +76,8 @@ final class CreateBackupCommand extends RemoteCommand {
         JsonNode begun =
                 any.post(ARCHIVES, Map.of("passphrase", passphrase.reveal(), "local", true));
         NodeClient client = any.staying();
-        JsonNode run = ClusterBackupCommands.await(console, client, begun);
+        JsonNode run =
+                ClusterBackupCommands.await(console, client, begun, ClusterBackupCommands.LIMIT);
         String stored = ARCHIVES + "/" + RestPath.encoded(run.path("archive").asText());
         long usable = Files.getFileStore(partial).getUsableSpace();
         if (usable < run.path("bytes").asLong()) {

@@ -11,14 +11,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code understudy cluster-backup discard}: stops and deletes a restored database. */
 @Command(name = "discard")
-final class DiscardCommand extends RemoteCommand {
+public final class DiscardCommand extends RemoteCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DATABASE",
             descriptionKey = "archive.option.live-database")
     private String database;
 
-    DiscardCommand(Console console) {
+    public DiscardCommand(Console console) {
         super(console);
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /** {@code understudy cluster-backup export}: dumps one database or directory of an archive. */
 @Command(name = "export")
-final class ExportDatabaseCommand extends DatabaseCommand {
+public final class ExportDatabaseCommand extends DatabaseCommand {
 
     @Option(
             names = {"-o", "--output"},
@@ -36,7 +36,7 @@ final class ExportDatabaseCommand extends DatabaseCommand {
     @Option(names = "--format", paramLabel = "FORMAT", descriptionKey = "sql.option.format")
     private DumpFormat format = DumpFormat.PLAIN;
 
-    ExportDatabaseCommand(Console console) {
+    public ExportDatabaseCommand(Console console) {
         super(console);
     }
 

@@ -6,6 +6,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.text.CommandTexts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code understudy cluster-backup recover}: restores a database beside the live one. */
 @Command(name = "recover")
-final class RecoverCommand extends RemoteCommand {
+public final class RecoverCommand extends RemoteCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DATABASE",
@@ -30,7 +31,10 @@ final class RecoverCommand extends RemoteCommand {
     @Option(names = "--to-time", paramLabel = "TIME", descriptionKey = "archive.option.time")
     private String time;
 
-    @Option(names = "--archive", paramLabel = "NAME", descriptionKey = "archive.option.as-is")
+    @Option(
+            names = {"--from", "--archive"},
+            paramLabel = "ID",
+            descriptionKey = "archive.option.as-is")
     private String archive;
 
     @Option(
@@ -39,7 +43,7 @@ final class RecoverCommand extends RemoteCommand {
             descriptionKey = "archive.option.passphrase")
     private Path passphraseFile;
 
-    RecoverCommand(Console console) {
+    public RecoverCommand(Console console) {
         super(console);
     }
 
@@ -61,16 +65,17 @@ final class RecoverCommand extends RemoteCommand {
                         .path("id")
                         .asText();
         JsonNode restored = find(console, client, one -> one.path("id").asText().equals(id));
-        tell(
-                restored,
-                () ->
-                        console.say(
-                                "archive.recovered",
-                                name(restored),
-                                restored.path("time").asText(),
-                                restored.path("node").asText(),
-                                restored.path("command").asText()));
+        tell(restored, () -> console.out().println(describe(console.messages(), restored)));
         return ExitCode.DONE;
+    }
+
+    static String describe(CommandTexts texts, JsonNode restored) {
+        return texts.text(
+                "archive.recovered",
+                name(restored),
+                restored.path("time").asText(),
+                restored.path("node").asText(),
+                restored.path("command").asText());
     }
 
     static String name(JsonNode restored) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
  * one.
  */
 @Command(name = "replace-live")
-final class ReplaceLiveCommand extends RemoteCommand {
+public final class ReplaceLiveCommand extends RemoteCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DATABASE",
@@ -27,7 +27,7 @@ final class ReplaceLiveCommand extends RemoteCommand {
     @Option(names = "--yes")
     private boolean yes;
 
-    ReplaceLiveCommand(Console console) {
+    public ReplaceLiveCommand(Console console) {
         super(console);
     }
 

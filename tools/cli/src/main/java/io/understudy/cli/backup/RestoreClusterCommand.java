@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 
 /** {@code understudy cluster-backup restore}: rebuilds the first node, and lets the others join. */
 @Command(name = "restore")
-final class RestoreClusterCommand implements Callable<Integer> {
+public final class RestoreClusterCommand implements Callable<Integer> {
 
     private static final String NODE_FILE = "node.properties";
 
@@ -61,7 +61,7 @@ final class RestoreClusterCommand implements Callable<Integer> {
     @Option(names = "--no-wait", descriptionKey = "archive.option.no-wait")
     private boolean noWait;
 
-    RestoreClusterCommand(Console console) {
+    public RestoreClusterCommand(Console console) {
         this.console = console;
     }
 

@@ -11,12 +11,12 @@ import picocli.CommandLine.Option;
 
 /** {@code understudy cluster-backup restore-database}: serves one database until Ctrl-C. */
 @Command(name = "restore-database")
-final class RestoreDatabaseCommand extends DatabaseCommand {
+public final class RestoreDatabaseCommand extends DatabaseCommand {
 
     @Option(names = "--port", paramLabel = "PORT", descriptionKey = "archive.option.port")
     private int port;
 
-    RestoreDatabaseCommand(Console console) {
+    public RestoreDatabaseCommand(Console console) {
         super(console);
     }
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code understudy cluster-backup schedule}: shows or changes the schedule. */
 @Command(name = "schedule")
-final class ScheduleBackupCommand extends RemoteCommand {
+public final class ScheduleBackupCommand extends RemoteCommand {
 
     private static final String PATH = ClusterBackupCommands.PATH + "/schedule";
 
@@ -66,7 +66,7 @@ final class ScheduleBackupCommand extends RemoteCommand {
     @Option(names = "--compare", paramLabel = "WHEN", descriptionKey = "archive.option.compare")
     private String compare;
 
-    ScheduleBackupCommand(Console console) {
+    public ScheduleBackupCommand(Console console) {
         super(console);
     }
 

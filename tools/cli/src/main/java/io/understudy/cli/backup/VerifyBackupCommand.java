@@ -11,13 +11,13 @@ import picocli.CommandLine.Mixin;
 
 /** {@code understudy cluster-backup verify}: reads a whole archive and its log, without a node. */
 @Command(name = "verify")
-final class VerifyBackupCommand implements Callable<Integer> {
+public final class VerifyBackupCommand implements Callable<Integer> {
 
     private final Console console;
 
     @Mixin private ArchiveOptions archive = new ArchiveOptions();
 
-    VerifyBackupCommand(Console console) {
+    public VerifyBackupCommand(Console console) {
         this.console = console;
     }
 

@@ -12,8 +12,8 @@ public final class CertificateCommands {
 
     private CertificateCommands() {}
 
-    /** Adds them to the command itself. */
-    public static void add(CommandLine line, Console console) {
+    /** Returns the command with its subcommands. */
+    public static CommandLine create(Console console) {
         CommandLine certificates = new CommandLine(new CommandGroup());
         certificates.addSubcommand(new ShowCertificatesCommand(console));
         certificates.addSubcommand(new InstallCommand(console));
@@ -21,6 +21,6 @@ public final class CertificateCommands {
                 "back", new ClusterCertificateCommand(console, "DELETE", "/own"));
         certificates.addSubcommand(
                 "renew", new ClusterCertificateCommand(console, "POST", "/renew"));
-        line.addSubcommand("certificates", certificates);
+        return certificates;
     }
 }

@@ -1,6 +1,8 @@
 package io.understudy.cli.copy;
 
 import io.understudy.cli.Console;
+import io.understudy.cli.ExitCode;
+import io.understudy.cli.backup.ClusterBackupCommands;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -16,8 +18,26 @@ public final class BackupRunCommand extends RunCommand {
         super(console, "BACKUP");
     }
 
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "INSTANCE",
+            descriptionKey = "backup.instance")
+    void setInstance(String name) {
+        instance = name;
+    }
+
     @Override
     List<String> databases() {
         return databases;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (instance != null) {
+            return super.call();
+        }
+        ClusterBackupCommands.backUp(console, node, limit(ClusterBackupCommands.LIMIT));
+        return ExitCode.DONE;
     }
 }

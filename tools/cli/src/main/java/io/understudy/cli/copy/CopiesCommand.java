@@ -3,16 +3,22 @@ package io.understudy.cli.copy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.understudy.cli.Console;
+import io.understudy.cli.Failure;
+import io.understudy.cli.backup.ClusterBackupCommands;
+import io.understudy.cli.backup.CoverageCommand;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RestPath;
 import io.understudy.cli.show.WatchedCommand;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.CopiesView;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy backup status}: how the cold copies are, of one instance or of all. */
+/**
+ * {@code understudy backup status}: the cluster's backups, and the sets of one instance or of all.
+ */
 @Command(name = "status")
 public final class CopiesCommand extends WatchedCommand {
 
@@ -35,7 +41,7 @@ public final class CopiesCommand extends WatchedCommand {
 
     @Override
     protected List<String> lines(NodeClient client, JsonNode answer) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(instance == null ? coverage(client) : List.of());
         for (JsonNode one : answer.isArray() ? answer : List.of(answer)) {
             if (!lines.isEmpty()) {
                 lines.add("");
@@ -46,6 +52,17 @@ public final class CopiesCommand extends WatchedCommand {
             lines.add(console.messages().text("backup.no-instance"));
         }
         return lines;
+    }
+
+    private List<String> coverage(NodeClient client) {
+        try {
+            ClusterBackupView view =
+                    client.as(client.get(ClusterBackupCommands.PATH), ClusterBackupView.class);
+            return view.stores() == null ? List.of() : CoverageCommand.lines(console, client, view);
+        } catch (Failure refused) {
+            // A role may see the sets but not the archives.
+            return List.of(refused.getMessage());
+        }
     }
 
     private static List<String> withColdDatabases(NodeClient client) {

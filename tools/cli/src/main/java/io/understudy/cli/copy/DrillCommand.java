@@ -1,6 +1,9 @@
 package io.understudy.cli.copy;
 
 import io.understudy.cli.Console;
+import io.understudy.cli.ExitCode;
+import io.understudy.cli.Failure;
+import io.understudy.cli.backup.ClusterBackupCommands;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,6 +23,15 @@ public final class DrillCommand extends RunCommand {
         super(console, "DRILL");
     }
 
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "INSTANCE",
+            descriptionKey = "backup.instance")
+    void setInstance(String name) {
+        instance = name;
+    }
+
     @Override
     List<String> databases() {
         return databases;
@@ -28,5 +40,20 @@ public final class DrillCommand extends RunCommand {
     @Override
     String set() {
         return set;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (instance != null) {
+            return super.call();
+        }
+        if (set != null) {
+            throw new Failure(
+                    ExitCode.USAGE,
+                    console.messages().text("usage.missing", "INSTANCE"),
+                    console.messages().text("usage.next", "understudy backup drill"));
+        }
+        ClusterBackupCommands.drill(console, node, limit(ClusterBackupCommands.LIMIT));
+        return ExitCode.DONE;
     }
 }

@@ -23,6 +23,11 @@ public final class RestoreBackCommand extends RunCommand {
         super(console, "BACK");
     }
 
+    @Parameters(index = "0", paramLabel = "INSTANCE", descriptionKey = "INSTANCE")
+    void setInstance(String name) {
+        instance = name;
+    }
+
     @Override
     List<String> databases() {
         return databases;

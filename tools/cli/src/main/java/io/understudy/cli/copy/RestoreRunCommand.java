@@ -38,6 +38,11 @@ public final class RestoreRunCommand extends RunCommand {
         this.confirmation = new OperatorConsent(console);
     }
 
+    @Parameters(index = "0", paramLabel = "INSTANCE", descriptionKey = "INSTANCE")
+    void setInstance(String name) {
+        instance = name;
+    }
+
     @Override
     void prepare(NodeClient client) {
         JsonNode answer = client.get(RestPath.ofCopies(instance));

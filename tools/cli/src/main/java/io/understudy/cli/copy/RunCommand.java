@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Begins a run of copying and shows how it gets on, until it has ended or the wait is over. */
 abstract class RunCommand extends RemoteCommand {
@@ -25,7 +24,7 @@ abstract class RunCommand extends RemoteCommand {
 
     private final String kind;
 
-    @Parameters(index = "0", paramLabel = "INSTANCE", descriptionKey = "INSTANCE")
+    /** Set by the subclass, for which it may be optional. */
     String instance;
 
     @Option(names = "--wait", paramLabel = "DURATION")
@@ -59,8 +58,8 @@ abstract class RunCommand extends RemoteCommand {
     void prepare(NodeClient client) {}
 
     @Override
-    public final Integer call() {
-        Duration limit = limit();
+    public Integer call() throws InterruptedException {
+        Duration limit = limit(USUAL_WAIT);
         NodeClient client = node.client(console);
         prepare(client);
         Map<String, Object> body = new LinkedHashMap<>();
@@ -76,12 +75,8 @@ abstract class RunCommand extends RemoteCommand {
         return conclude(client, last, Duration.ofNanos(System.nanoTime() - began));
     }
 
-    private Duration limit() {
-        try {
-            return wait != null ? Durations.parse(wait) : watch ? ANY_WAIT : USUAL_WAIT;
-        } catch (IllegalArgumentException e) {
-            throw console.failure(ExitCode.USAGE, "act.bad-wait", wait);
-        }
+    final Duration limit(Duration usual) {
+        return Durations.waitLimit(console, wait, watch ? ANY_WAIT : usual);
     }
 
     private int conclude(NodeClient client, JsonNode answer, Duration took) {

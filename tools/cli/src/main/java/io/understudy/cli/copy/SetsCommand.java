@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.cli.backup.ArchiveList;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.cli.remote.RestPath;
@@ -13,11 +14,15 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy backup list}: the sets that a node keeps. */
+/** {@code understudy backup list}: the cluster's archives, or the sets of an instance. */
 @Command(name = "list")
 public final class SetsCommand extends RemoteCommand {
 
-    @Parameters(index = "0", paramLabel = "INSTANCE", descriptionKey = "INSTANCE")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "INSTANCE",
+            descriptionKey = "backup.instance")
     private String instance;
 
     @Parameters(
@@ -33,6 +38,9 @@ public final class SetsCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
+        if (instance == null) {
+            return new ArchiveList(console).show(node);
+        }
         NodeClient client = node.client(console);
         ArrayNode chosen = NodeClient.JSON.createArrayNode();
         for (JsonNode set : client.get(path(instance))) {

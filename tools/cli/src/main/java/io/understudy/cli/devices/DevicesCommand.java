@@ -3,59 +3,25 @@ package io.understudy.cli.devices;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.cli.Failure;
-import io.understudy.cli.Foreground;
-import io.understudy.cli.node.Distribution;
+import io.understudy.cli.daemon.Daemon;
+import io.understudy.cli.daemon.DaemonGroup;
 import io.understudy.cli.remote.NodeOptions;
-import io.understudy.devices.server.DeviceService;
-import io.understudy.devices.server.DeviceServiceSettings;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-/** {@code understudy devices}: runs the device service, or manages devices through a node. */
+/** {@code understudy devices}: manages devices through a node. */
 @Command(name = "devices")
-public final class DevicesCommand implements Callable<Integer> {
+public final class DevicesCommand extends DaemonGroup {
 
     private static final Duration USUAL_WAIT = Duration.ofMinutes(10);
     private static final String DEVICE = "devices.option.device";
     private static final String JOB = "devices.option.job";
 
-    private final Console console;
-
-    @Spec private CommandSpec spec;
-
-    @Option(names = "--config", paramLabel = "FILE", descriptionKey = "devices.config")
-    private Path config;
-
     public DevicesCommand(Console console) {
-        this.console = console;
-    }
-
-    @Override
-    public Integer call() {
-        if (config == null) {
-            throw new Failure(
-                    ExitCode.USAGE,
-                    console.messages().text("usage.missing", "--config / COMMAND"),
-                    console.messages().text("usage.next", spec.qualifiedName()));
-        }
-        return Foreground.run(
-                console,
-                "devices",
-                config,
-                host ->
-                        new DeviceService(
-                                DeviceServiceSettings.read(config, console.environment(), host),
-                                Distribution.find(console).config("devices"),
-                                Clock.systemDefaultZone()));
+        super(console, Daemon.DEVICES);
     }
 
     /** The states by which devices can be listed. */

@@ -71,8 +71,13 @@ final class ManualPage {
         StringBuilder words = new StringBuilder();
         spec.positionalParameters().stream()
                 .filter(p -> !p.hidden())
-                .forEach(p -> words.append(' ').append(p.paramLabel()));
+                .forEach(p -> words.append(' ').append(label(p)));
         return words.toString();
+    }
+
+    private static String label(PositionalParamSpec parameter) {
+        String label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");
+        return parameter.arity().min() == 0 ? "[" + label + "]" : label;
     }
 
     private void parameter(PositionalParamSpec parameter) {

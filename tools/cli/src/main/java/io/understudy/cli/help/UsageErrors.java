@@ -2,7 +2,9 @@ package io.understudy.cli.help;
 
 import io.understudy.cli.text.CommandTexts;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -16,9 +18,10 @@ public final class UsageErrors {
     private UsageErrors() {}
 
     /** Returns one sentence with the word that is wrong. */
-    public static String text(ParameterException e, CommandTexts messages) {
+    public static String text(
+            ParameterException e, Supplier<CommandLine> tree, CommandTexts messages) {
         if (e instanceof UnmatchedArgumentException unmatched) {
-            return unmatched(unmatched, messages);
+            return unmatched(unmatched, tree, messages);
         }
         if (e instanceof MissingParameterException missing) {
             return missing(missing, messages);
@@ -33,12 +36,18 @@ public final class UsageErrors {
         return messages.text("usage.other", e.getMessage());
     }
 
-    private static String unmatched(UnmatchedArgumentException e, CommandTexts messages) {
+    private static String unmatched(
+            UnmatchedArgumentException e, Supplier<CommandLine> tree, CommandTexts messages) {
         String words = String.join(" ", e.getUnmatched());
-        List<String> meant = e.getSuggestions();
+        List<String> meant =
+                e.isUnknownOption()
+                        ? e.getSuggestions().stream().limit(1).toList()
+                        : Suggestions.find(e.getCommandLine(), e.getUnmatched(), tree);
         String key = e.isUnknownOption() ? "usage.unknown-option" : "usage.unknown";
         return messages.text(key, words)
-                + (meant.isEmpty() ? "" : " " + messages.text("usage.meant", meant.get(0)));
+                + (meant.isEmpty()
+                        ? ""
+                        : " " + messages.text("usage.meant", String.join(" / ", meant)));
     }
 
     private static String missing(MissingParameterException e, CommandTexts messages) {

@@ -2,8 +2,8 @@ package io.understudy.cli.licences;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
-import io.understudy.cli.services.Table;
 import io.understudy.cli.text.Columns;
+import io.understudy.cli.text.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

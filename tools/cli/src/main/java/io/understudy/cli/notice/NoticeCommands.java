@@ -12,12 +12,12 @@ public final class NoticeCommands {
 
     private NoticeCommands() {}
 
-    /** Adds them to the command itself. */
-    public static void add(CommandLine line, Console console) {
+    /** Returns the command with its subcommands. */
+    public static CommandLine create(Console console) {
         CommandLine notices = new CommandLine(new CommandGroup());
         notices.addSubcommand(new ShowNoticesCommand(console));
         notices.addSubcommand(new ApplyNoticesCommand(console));
         notices.addSubcommand(new TryNoticeCommand(console));
-        line.addSubcommand("notices", notices);
+        return notices;
     }
 }

@@ -28,25 +28,29 @@ public final class PeopleCommands extends CommandGroup {
         this.console = console;
     }
 
-    /** Adds them to the command itself. */
-    public static void add(CommandLine line, Console console) {
-        CommandLine people =
-                CommandGroup.of(
-                        new PeopleCommands(console),
-                        "list",
-                        "add",
-                        "role",
-                        "password",
-                        "reset-totp",
-                        "remove",
-                        "link");
-        people.addSubcommand(
-                "token", CommandGroup.of(new TokenCommands(console), "list", "add", "remove"));
-        CommandLine directory = source(console, "directory", "password");
-        directory.addSubcommand(new TryDirectoryCommand(console));
-        people.addSubcommand("directory", directory);
-        people.addSubcommand("provider", source(console, "provider", "secret"));
-        line.addSubcommand("people", people);
+    public static CommandLine users(Console console) {
+        return CommandGroup.of(
+                new PeopleCommands(console),
+                "list",
+                "add",
+                "role",
+                "password",
+                "reset-totp",
+                "remove",
+                "link");
+    }
+
+    public static CommandLine tokens(Console console) {
+        return CommandGroup.of(new TokenCommands(console), "list", "add", "remove");
+    }
+
+    public static CommandLine ldap(Console console) {
+        return source(console, "directory", "password")
+                .addSubcommand(new TryDirectoryCommand(console));
+    }
+
+    public static CommandLine oidc(Console console) {
+        return source(console, "provider", "secret");
     }
 
     private static CommandLine source(Console console, String which, String secret) {

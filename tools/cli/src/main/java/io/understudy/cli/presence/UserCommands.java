@@ -43,24 +43,28 @@ public final class UserCommands extends CommandGroup {
         this.console = console;
     }
 
-    /** Adds them to the command itself. */
-    public static void addTo(CommandLine line, Console console) {
-        line.addSubcommand(
-                "users",
-                CommandGroup.of(
-                        new UserCommands(console),
-                        "list",
-                        "add",
-                        "password",
-                        "home",
-                        "remove",
-                        "dual",
-                        "ha",
-                        "send-home",
-                        "drain",
-                        "undrain",
-                        "upgrade",
-                        "parameters"));
+    public static CommandLine servers(Console console) {
+        return CommandGroup.of(
+                new UserCommands(console),
+                "dual",
+                "ha",
+                "failback",
+                "drain",
+                "undrain",
+                "upgrade",
+                "parameters");
+    }
+
+    public static CommandLine users(Console console) {
+        return CommandGroup.of(
+                new UserCommands(console), "list", "add", "password", "home", "remove");
+    }
+
+    /** Returns both groups in one, as they were released. */
+    public static CommandLine released(Console console) {
+        CommandLine line = new CommandLine(new UserCommands(console));
+        return line.addSubcommand(
+                line.getCommandSpec().removeSubcommand("failback").setCommandName("send-home"));
     }
 
     static String server(String node) {
@@ -238,8 +242,8 @@ public final class UserCommands extends CommandGroup {
     }
 
     /** Sends those home who are at the other node. */
-    @Command(name = "send-home")
-    int sendHome(@Mixin NodeOptions node) {
+    @Command
+    int failback(@Mixin NodeOptions node) {
         node.tell(
                 console,
                 node.client(console).post(PRESENCE + "/homecoming", Map.of()),

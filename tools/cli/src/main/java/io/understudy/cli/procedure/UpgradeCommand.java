@@ -28,7 +28,7 @@ public abstract class UpgradeCommand extends RemoteCommand {
 
     private String shown = "";
 
-    UpgradeCommand(Console console) {
+    public UpgradeCommand(Console console) {
         super(console);
     }
 

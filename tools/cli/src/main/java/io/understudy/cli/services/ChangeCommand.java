@@ -25,7 +25,7 @@ abstract class ChangeCommand extends ServiceCommand {
     private boolean yes;
 
     @Option(names = "--wait", paramLabel = "DURATION", descriptionKey = "services.wait")
-    private String wait = "5m";
+    private String wait;
 
     ChangeCommand(Console console) {
         super(console);
@@ -38,7 +38,7 @@ abstract class ChangeCommand extends ServiceCommand {
      * @param request sends it with the given query
      */
     final int change(NodeClient client, boolean confirm, Function<String, JsonNode> request) {
-        Duration limit = waitLimit();
+        Duration limit = Durations.waitLimit(console, wait, Duration.ofMinutes(5));
         boolean shown = false;
         if (dryRun || (confirm && !yes)) {
             JsonNode plan = request.apply("?dryRun=true");
@@ -97,14 +97,6 @@ abstract class ChangeCommand extends ServiceCommand {
             console.say("services.next-steps");
             change.path("nextSteps").forEach(line -> console.out().println("  " + line.asText()));
             console.out().flush();
-        }
-    }
-
-    private Duration waitLimit() {
-        try {
-            return Durations.parse(wait);
-        } catch (IllegalArgumentException e) {
-            throw console.failure(ExitCode.USAGE, "act.bad-wait", wait);
         }
     }
 }

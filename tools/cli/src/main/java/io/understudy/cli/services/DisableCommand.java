@@ -9,12 +9,12 @@ import picocli.CommandLine.Option;
 
 /** {@code understudy disable}: stops a built-in service, and keeps its data. */
 @Command(name = "disable")
-final class DisableCommand extends ChangeCommand {
+public final class DisableCommand extends ChangeCommand {
 
     @Option(names = "--group", paramLabel = "NAME", descriptionKey = "services.only-group")
     private String group;
 
-    DisableCommand(Console console) {
+    public DisableCommand(Console console) {
         super(console);
     }
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** {@code understudy enable}: adds a built-in service to the pair, and tests it. */
 @Command(name = "enable")
-final class EnableCommand extends ChangeCommand {
+public final class EnableCommand extends ChangeCommand {
 
     @Option(names = "--instance", paramLabel = "NAME", descriptionKey = "services.instance")
     private String instance;
@@ -30,7 +30,7 @@ final class EnableCommand extends ChangeCommand {
 
     @Mixin private SettingOptions settings;
 
-    EnableCommand(Console console) {
+    public EnableCommand(Console console) {
         super(console);
     }
 

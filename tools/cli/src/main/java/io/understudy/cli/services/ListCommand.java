@@ -4,15 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.text.Table;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code understudy services}: lists the built-in services. */
 @Command(name = "services")
-final class ListCommand extends RemoteCommand {
+public final class ListCommand extends RemoteCommand {
 
-    ListCommand(Console console) {
+    public ListCommand(Console console) {
         super(console);
     }
 

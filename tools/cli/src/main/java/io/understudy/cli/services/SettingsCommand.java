@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
+import io.understudy.cli.text.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,11 @@ import picocli.CommandLine.Mixin;
 
 /** {@code understudy services settings}: shows or changes the settings of a built-in service. */
 @Command(name = "settings")
-final class SettingsCommand extends ChangeCommand {
+public final class SettingsCommand extends ChangeCommand {
 
     @Mixin private SettingOptions settings;
 
-    SettingsCommand(Console console) {
+    public SettingsCommand(Console console) {
         super(console);
     }
 

@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
 
 /** {@code understudy services test}: has a built-in service answer a request on each node. */
 @Command(name = "test")
-final class TestCommand extends ServiceCommand {
+public final class TestCommand extends ServiceCommand {
 
-    TestCommand(Console console) {
+    public TestCommand(Console console) {
         super(console);
     }
 

@@ -187,6 +187,9 @@ public final class HeadlineLines {
                             + headline.instance()
                             + " "
                             + headline.next().values().get("service");
+            case "RECOVER" -> "understudy instance recover " + headline.instance();
+            case Headline.RELEASE -> "understudy instance maintenance off " + headline.instance();
+            case "RESYNC" -> "understudy db resync " + headline.instance();
             case "FALLBACK" -> "understudy failback " + headline.instance();
             default ->
                     "understudy "

@@ -18,13 +18,13 @@ public final class LogCommand extends RemoteCommand {
     private static final int MOST = 1000;
     private static final long PAUSE_MILLIS = 500;
 
-    @Option(names = "--follow", descriptionKey = "understudy.log.follow")
+    @Option(names = "--follow", descriptionKey = "understudy.service.log.follow")
     private boolean follow;
 
-    @Option(names = "--lines", descriptionKey = "understudy.log.lines", paramLabel = "N")
+    @Option(names = "--lines", descriptionKey = "understudy.service.log.lines", paramLabel = "N")
     private Integer lines;
 
-    @Option(names = "--node", descriptionKey = "understudy.log.node", paramLabel = "NAME")
+    @Option(names = "--node", descriptionKey = "understudy.service.log.node", paramLabel = "NAME")
     private String source;
 
     @Parameters(index = "0", paramLabel = "INSTANCE", descriptionKey = "INSTANCE")

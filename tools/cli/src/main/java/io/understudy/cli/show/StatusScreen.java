@@ -52,12 +52,20 @@ public final class StatusScreen {
     static List<String> lines(ClusterView view, Console console, boolean figures) {
         StatusScreen screen = new StatusScreen(console, figures, view.casting());
         screen.head(view);
+        screen.blank();
         screen.members(view);
         view.groups().forEach(screen::group);
         if (view.groups().isEmpty()) {
             screen.blank();
             screen.line(screen.words.text("status.no-groups"));
         }
+        return screen.lines;
+    }
+
+    /** Returns the table of members. */
+    public static List<String> memberLines(ClusterView view, Console console) {
+        StatusScreen screen = new StatusScreen(console, false, view.casting());
+        screen.members(view);
         return screen.lines;
     }
 
@@ -99,7 +107,6 @@ public final class StatusScreen {
     }
 
     private void members(ClusterView view) {
-        blank();
         faint(
                 fit(words.text("status.member"), 13)
                         + fit(words.text("status.role"), 11)

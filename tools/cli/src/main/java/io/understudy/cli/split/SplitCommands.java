@@ -16,14 +16,14 @@ public final class SplitCommands {
 
     private SplitCommands() {}
 
-    /** Adds the commands. */
-    public static void add(CommandLine line, Console console) {
+    /** Returns the command with its subcommands. */
+    public static CommandLine create(Console console) {
         CommandLine split = new CommandLine(new CommandGroup());
         split.addSubcommand(new SplitListCommand(console));
         split.addSubcommand(new SplitShowCommand(console));
         split.addSubcommand(new SplitExportCommand(console));
         split.addSubcommand(new SplitDropCommand(console));
-        line.addSubcommand("split", split);
+        return split;
     }
 
     static String path(String id) {

@@ -1,13 +1,14 @@
 package io.understudy.cli.text;
 
+import io.understudy.cli.Console;
+import io.understudy.cli.ExitCode;
+import io.understudy.core.time.DurationText;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Durations as people write them: {@code 500ms}, {@code 30s}, {@code 5m}, {@code 2h}. */
 public final class Durations {
 
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s|m|h)");
+    private static final Duration MAX_WAIT = Duration.ofDays(365);
 
     private Durations() {}
 
@@ -17,18 +18,26 @@ public final class Durations {
      * @throws IllegalArgumentException if {@code text} is not of that form
      */
     public static Duration parse(String text) {
-        Matcher parts = FORM.matcher(text);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not a duration: use for example 500ms, 30s, 5m or 2h");
-        }
-        long number = Long.parseLong(parts.group(1));
-        return switch (parts.group(2)) {
-            case "ms" -> Duration.ofMillis(number);
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
-            default -> Duration.ofHours(number);
-        };
+        return DurationText.parse(text)
+                .orElseThrow(
+                        () ->
+                                new IllegalArgumentException(
+                                        "'"
+                                                + text
+                                                + "' is not a duration: use for example 500ms, 30s, 5m or 2h"));
+    }
+
+    /** Reads the value of {@code --wait}; null stands for the usual limit. */
+    public static Duration waitLimit(Console console, String text, Duration usual) {
+        Duration limit =
+                text == null
+                        ? usual
+                        : DurationText.parse(text)
+                                .orElseThrow(
+                                        () ->
+                                                console.failure(
+                                                        ExitCode.USAGE, "act.bad-wait", text));
+        return limit.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : limit;
     }
 
     /** Writes a duration for people, at most two units: {@code 1 min 5 s}, {@code 3.2 s}. */

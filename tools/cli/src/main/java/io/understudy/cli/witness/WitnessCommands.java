@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,13 +27,6 @@ public final class WitnessCommands {
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private WitnessCommands() {}
-
-    /** Adds the subcommands to {@code understudy witness}, and returns that. */
-    public static CommandLine addTo(CommandLine witness, Console console) {
-        return witness.addSubcommand(new Add(console))
-                .addSubcommand(new Remove(console))
-                .addSubcommand(new Show(console));
-    }
 
     private static void show(JsonNode view, Console console) {
         console.say("witness.phase." + view.path("phase").asText());
@@ -51,8 +43,8 @@ public final class WitnessCommands {
     }
 
     @Command(name = "status")
-    static final class Show extends RemoteCommand {
-        Show(Console console) {
+    public static final class Show extends RemoteCommand {
+        public Show(Console console) {
             super(console);
         }
 
@@ -104,11 +96,11 @@ public final class WitnessCommands {
     }
 
     @Command(name = "add")
-    static final class Add extends Change {
+    public static final class Add extends Change {
         @Parameters(paramLabel = "NAME@ADDRESS", descriptionKey = "witness.member")
         private String member;
 
-        Add(Console console) {
+        public Add(Console console) {
             super(console);
         }
 
@@ -141,7 +133,7 @@ public final class WitnessCommands {
     }
 
     @Command(name = "remove")
-    static final class Remove extends Change {
+    public static final class Remove extends Change {
         @Parameters(paramLabel = "NAME", descriptionKey = "NAME")
         private String name;
 
@@ -160,7 +152,7 @@ public final class WitnessCommands {
         @Option(names = "--fence-options-file", paramLabel = "FILE")
         private String fenceOptionsFile;
 
-        Remove(Console console) {
+        public Remove(Console console) {
             super(console);
         }
 

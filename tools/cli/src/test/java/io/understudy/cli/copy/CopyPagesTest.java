@@ -100,7 +100,7 @@ class CopyPagesTest {
         Terminal user = user(Locale.ROOT);
         assertEquals(ExitCode.DONE, user.run("backup", "status"), user.err());
         assertTrue(user.out().contains("Backups of nms"), user.out());
-        assertEquals(2, node.calls().size(), node.calls().toString());
+        assertFalse(node.calls().toString().contains("/web/"), node.calls().toString());
         assertEquals(ExitCode.DONE, user.run("backup", "status", "--json"), user.err());
         assertEquals(1, new ObjectMapper().readTree(user.out()).size(), "one instance in a list");
     }

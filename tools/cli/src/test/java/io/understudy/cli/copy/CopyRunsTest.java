@@ -187,7 +187,7 @@ class CopyRunsTest {
             delimiter = '|',
             textBlock =
                     """
-                    backup run                      | INSTANCE is missing.
+                    backup drill --set a         | INSTANCE is missing.
                     restore back nms                | DATABASE is missing.
                     backup stop nms                 | RUN is missing.
                     backup run nms --wait soon      | Invalid duration "soon".

@@ -37,6 +37,9 @@ class HelpTest {
                     """
                     explode                      | Unknown command or argument "explode".
                     switchove nms                | Unknown command or argument "switchove nms". Did you mean switchover?
+                    node show                    | Unknown command or argument "show". Did you mean list?
+                    user add                     | Unknown command or argument "user add". Did you mean understudy access users add / understudy radius users add / understudy chat users add?
+                    maintenance on               | Unknown command or argument "maintenance on". Did you mean understudy instance maintenance on?
                     status --jsn                 | Unknown option "--jsn". Did you mean --json?
                     switchover                   | INSTANCE is missing.
                     switchover nms --comment     | The option --comment requires a value.
@@ -76,7 +79,13 @@ class HelpTest {
         assertEquals(ExitCode.DONE, user.run("manual"), user.err());
         List<String> documented = names("^\\.SS \"([a-z-]+)(?! [a-z])[ \"]", user.out());
         assertEquals(ExitCode.DONE, user.run("--help"), user.err());
-        assertEquals(documented, names("^  ([a-z][a-z-]+)  +\\S", user.out()));
+        List<String> listed = names("^  ([a-z][a-z-]+)  +\\S", user.out());
+        assertEquals(
+                documented.stream()
+                        .filter(name -> !name.matches("help|completion|manual"))
+                        .toList(),
+                listed);
+        assertTrue(listed.size() <= 24, listed::toString);
         assertTrue(documented.contains("failback"), documented::toString);
         assertTrue(user.out().contains("\n\n" + heading + "\n  switchover "), user.out());
         user.out().lines().forEach(line -> assertTrue(Columns.width(line) <= 80, line));
@@ -104,6 +113,13 @@ class HelpTest {
     void helpForAnUnknownCommandSuggestsOne() {
         assertEquals(ExitCode.USAGE, terminal.run("help", "config", "rolback"));
         assertTrue(terminal.err().contains("Did you mean rollback?"), terminal.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node, top", "service, top", "node, move", "db, lease"})
+    void aHarmlessWordIsNotTakenForOneThatStopsOrDeletes(String noun, String word) {
+        assertEquals(ExitCode.USAGE, terminal.run(noun, word));
+        assertFalse(terminal.err().matches("(?s).*(stop|remove|release).*"), terminal.err());
     }
 
     private static List<String> names(String pattern, String text) {

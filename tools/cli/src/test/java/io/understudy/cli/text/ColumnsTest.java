@@ -53,7 +53,7 @@ class ColumnsTest {
         assertEquals("1.8 s", Durations.show(1830));
         assertEquals("1 min 5 s", Durations.show(65_000));
         assertEquals("2 h 1 min", Durations.show(7_265_000));
-        for (String wrong : new String[] {"", "5", "s", "-5s", "5 s", "1d", "9999999999s"}) {
+        for (String wrong : new String[] {"", "5", "s", "-5s", "5 s", "1w", "999999999999d"}) {
             assertThrows(IllegalArgumentException.class, () -> Durations.parse(wrong), wrong);
         }
     }

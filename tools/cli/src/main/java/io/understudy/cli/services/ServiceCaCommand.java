@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
 
 /** {@code understudy services authority}: prints the CA certificate that clients should trust. */
 @Command(name = "authority")
-final class AuthorityCommand extends ServiceCommand {
+public final class ServiceCaCommand extends ServiceCommand {
 
-    AuthorityCommand(Console console) {
+    public ServiceCaCommand(Console console) {
         super(console);
     }
 

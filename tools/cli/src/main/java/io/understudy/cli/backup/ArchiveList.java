@@ -4,32 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
-import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.remote.NodeOptions;
 import io.understudy.cli.show.Bytes;
 import io.understudy.cli.text.Columns;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import java.util.List;
 import java.util.Objects;
-import picocli.CommandLine.Command;
 
-/**
- * {@code understudy cluster-backup list}: the state, and the archives on the nodes and off site.
- */
-@Command(name = "list")
-final class ListBackupsCommand extends RemoteCommand {
+/** Shows the state of cluster backups, and the archives on the nodes and off site. */
+public record ArchiveList(Console console) {
 
     private static final int SIZE_WIDTH = 10;
 
-    ListBackupsCommand(Console console) {
-        super(console);
-    }
-
-    @Override
-    public Integer call() {
+    public int show(NodeOptions node) {
         NodeClient client = node.client(console);
         JsonNode answer = client.get(ClusterBackupCommands.PATH + "/archives");
-        tell(answer, () -> print(client, client.as(answer, BackupArchives.class)));
+        node.tell(console, answer, () -> print(client, client.as(answer, BackupArchives.class)));
         return ExitCode.DONE;
     }
 

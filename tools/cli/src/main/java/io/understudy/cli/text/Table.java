@@ -1,7 +1,6 @@
-package io.understudy.cli.services;
+package io.understudy.cli.text;
 
 import io.understudy.cli.Console;
-import io.understudy.cli.text.Columns;
 import java.util.List;
 
 /** Prints rows of equal length in aligned columns. */
@@ -10,7 +9,7 @@ public final class Table {
     private Table() {}
 
     public static void print(Console console, List<List<String>> rows) {
-        int[] widths = new int[rows.get(0).size()];
+        int[] widths = new int[rows.isEmpty() ? 0 : rows.get(0).size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], Columns.width(row.get(i)));

@@ -1,2 +1,0 @@
-/** The command that runs the RADIUS server. */
-package io.understudy.cli.radius;
