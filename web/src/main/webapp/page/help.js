@@ -41,6 +41,7 @@ const SECTIONS = {
   "presence/presence": "services/chat.html#failover-and-switchover",
   "services": "services/README.html#built-in-services",
   "splits": "operate/split-brain.html#what-to-do",
+  "tasks": "operate/routine-tasks.html#scheduled-tasks",
   "timers": "reference/timers.html#profiles",
 };
 

@@ -5,22 +5,29 @@
 // A group's `icon` is an SVG path on a grid of 16 by 16.
 
 export const GROUPS = [
-  { title: "nav.high-availability", icon: "M2 2.5h12v4.5h-12zM2 9h12v4.5h-12zM4.5 4.75h1M4.5 11.25h1", places: [
+  { title: "nav.overview", icon: "M2 2h5v5h-5zM9 2h5v5h-5zM2 9h5v5h-5zM9 9h5v5h-5z", places: [
     { page: "index", title: "page.overview", detail: "instance" },
-    { page: "alarms", title: "alarms.title", needs: "cluster.read" },
     { page: "clusters", title: "clusters.title", needs: "cluster.read" },
-    { page: "members", title: "members.title", needs: "cluster.read" },
+  ] },
+  { title: "nav.monitoring", icon: "M1.5 8h3l2-5l3 10l2-5h3", places: [
+    { page: "alarms", title: "alarms.title", needs: "cluster.read" },
+    { page: "notices", title: "notices.title", needs: "notices.read" },
     { page: "events", title: "events.title", needs: "cluster.read" },
     { page: "availability", id: "availability-report", title: "page.availability", needs: "cluster.read" },
-    { page: "pairing", title: "pairing.title", needs: "group.pair" },
-    { page: "protect", title: "protect.menu", needs: "configuration.commands" },
+    { page: "tasks", title: "nav.tasks", needs: "cluster.read" },
+  ] },
+  { title: "nav.cluster", icon: "M2 2.5h12v4.5h-12zM2 9h12v4.5h-12zM4.5 4.75h1M4.5 11.25h1", places: [
+    { page: "members", title: "members.title", needs: "cluster.read" },
+    { page: "services", id: "built-in-services", title: "services.title", needs: "cluster.read" },
     { page: "configuration", title: "configuration.title", needs: "configuration.read" },
     { page: "timers", title: "timers.title", needs: "cluster.read" },
-    { page: "splits", title: "split.title", needs: "cluster.read" },
+    { page: "pairing", title: "pairing.title", needs: "group.pair" },
+    { page: "protect", title: "protect.menu", needs: "configuration.commands" },
   ] },
-  { title: "nav.backup", icon: "M1.5 2.5h13v3h-13zM2.5 5.5v8h11v-8M6.5 8.5h3", places: [
+  { title: "nav.data", icon: "M1.5 2.5h13v3h-13zM2.5 5.5v8h11v-8M6.5 8.5h3", places: [
     { page: "cluster-backup", title: "clusterbackup.title", needs: "cluster.read" },
     { page: "copies", title: "copies.page", needs: "cluster.read" },
+    { page: "splits", title: "split.title", needs: "cluster.read" },
   ] },
   { title: "nav.aaa", icon: "M8 1.5l5.5 2v4c0 3.5-2.5 6-5.5 7c-3-1-5.5-3.5-5.5-7v-4zM5.5 8l2 2l3-4", places: [
     { page: "aaa/logins", title: "aaa.logins", needs: "aaa.read", part: "aaa" },
@@ -45,10 +52,8 @@ export const GROUPS = [
     { page: "presence/chat-users", title: "presence.users", needs: "presence.users", part: "presence" },
   ] },
   { title: "nav.administration", icon: "M2 4h12M2 8h12M2 12h12M5 2.5v3M11 6.5v3M7 10.5v3", places: [
-    { page: "services", id: "built-in-services", title: "services.title", needs: "cluster.read" },
     { page: "people", title: "people.title", needs: "people.read" },
     { page: "audit", title: "audit.title", needs: "audit.read" },
-    { page: "notices", title: "notices.title", needs: "notices.read" },
     { page: "certificates", title: "certificates.title", needs: "cluster.read" },
     { page: "about", title: "about.title", needs: "cluster.read" },
   ] },

@@ -2,9 +2,12 @@ package io.understudy.web;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.backup.BackupService;
 import io.understudy.backup.api.ClusterBackups;
+import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.api.CopyRequest;
 import io.understudy.backup.api.CopyRequest.Kind;
 import io.understudy.backup.cluster.BackupTestNode;
@@ -13,13 +16,26 @@ import io.understudy.backup.testing.TestJobs;
 import io.understudy.batch.backup.BackupManager;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.groupfile.ValidationContext;
+import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.testing.Configured;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.CopyRunView;
+import io.understudy.host.child.Children;
+import io.understudy.host.child.GuardLink;
+import io.understudy.host.process.EnclosureMaker;
+import io.understudy.host.process.Spawner;
+import io.understudy.host.process.StopMode;
+import io.understudy.node.access.NodeAccess;
+import io.understudy.node.access.StandbyContents;
 import io.understudy.os.files.DurableFile;
+import io.understudy.storage.postgresql.PostgresBinaries;
+import io.understudy.storage.postgresql.PostgresReplica;
+import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.Replica;
 import io.understudy.testsupport.FreePorts;
 import jakarta.batch.operations.JobOperator;
 import jakarta.batch.runtime.BatchRuntime;
@@ -28,8 +44,10 @@ import jakarta.batch.runtime.JobExecution;
 import jakarta.batch.runtime.StepExecution;
 import jakarta.inject.Inject;
 import java.io.File;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -39,8 +57,11 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,19 +162,7 @@ class BackupJobsIT {
     @Test
     void aFailedClusterBackupLeavesNothingAndCanBeStartedAgain() throws Exception {
         BackupTestNode.Shared shared = new BackupTestNode.Shared();
-        BackupTestNode.Opener inBatch =
-                (node, nodeFile, secret) -> keep(manager.open(node, nodeFile, secret)).cluster();
-        BackupTestNode alpha =
-                keep(new BackupTestNode(LoopbackNode.ALPHA, directory(), shared, inBatch));
-        BackupTestNode beta = keep(new BackupTestNode(LoopbackNode.BETA, directory(), shared));
-        BackupTestNode witness =
-                keep(new BackupTestNode(NodeName.of("witness"), directory(), shared));
-        await().atMost(LIMIT)
-                .until(
-                        () ->
-                                Stream.of(alpha, beta, witness)
-                                        .allMatch(node -> node.peering.hasVoted()));
-        ClusterBackups backups = alpha.backups;
+        ClusterBackups backups = cluster(shared).backups;
 
         FailingSteps.NEXT.add("cluster-backup/check");
         end(backups, backups.create(PASSPHRASE, false, "ann"), BackupRunState.FAILED);
@@ -168,6 +177,149 @@ class BackupJobsIT {
         end(backups, backups.verify(archive, PASSPHRASE, "ann"), BackupRunState.FAILED);
         assertExecutions("cluster-backup-verify", "verify FAILED");
         end(backups, backups.verify(archive, PASSPHRASE, "ann"), BackupRunState.DONE);
+    }
+
+    @Test
+    void theSchedulerRepeatsAFailedUpload() throws Exception {
+        BackupTestNode.Shared shared = new BackupTestNode.Shared();
+        BackupTestNode alpha = cluster(shared);
+        Path vault = Files.createDirectory(directory().resolve("vault"));
+        alpha.backups.changeSchedule(
+                new BackupScheduleChange(
+                        "02:30",
+                        null,
+                        3,
+                        PASSPHRASE,
+                        "vault:" + vault,
+                        "[vault]\ntype = local\n",
+                        null,
+                        null,
+                        null,
+                        "off",
+                        null),
+                "ann");
+        FailingSteps.NEXT.add("cluster-backup/upload");
+        String archive =
+                end(alpha.backups, alpha.backups.create(null, false, "ann"), BackupRunState.FAILED)
+                        .archive();
+        assertFalse(Files.exists(vault.resolve(archive)));
+
+        shared.now = shared.now.plusSeconds(120);
+        alpha.tasks.tick();
+        await().atMost(LIMIT).until(() -> alpha.backups.status(Locale.ROOT).lastSuccess() != null);
+        assertExecutions("cluster-backup-upload", "upload, expire");
+        assertTrue(Files.exists(vault.resolve(archive)));
+    }
+
+    @Test
+    void aDatabaseIsComparedDrilledRestoredAndPutInPlace() throws Exception {
+        BackupTestNode.Shared shared = new BackupTestNode.Shared();
+        shared.active = Optional.of(LoopbackNode.ALPHA);
+        shared.groups =
+                YamlDocument.groups(
+                                "{ group: campus, nodes: [alpha, beta], instances: [{ name: nms, databases: [{ name: nms, engine: postgresql, port: %d }] }] }"
+                                        .formatted(FreePorts.next()),
+                                ValidationContext.unknown())
+                        .orThrow();
+        BackupTestNode alpha = cluster(shared);
+        ClusterBackups backups = alpha.backups;
+        Replica live = postgres(alpha.access);
+        live.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
+        shared.database = Optional.of(live.backups());
+        shared.contents =
+                Optional.of(
+                        new StandbyContents(
+                                directory().resolve("contents.json"),
+                                store -> Optional.of(live.contents())));
+        update(live, "CREATE TABLE flow AS SELECT 1");
+
+        end(backups, backups.compare("nms", "ann"), BackupRunState.DONE);
+        assertExecutions("content-check", "compare");
+        end(backups, backups.create(PASSPHRASE, false, "ann"), BackupRunState.DONE);
+        end(backups, backups.drill(PASSPHRASE, "ann"), BackupRunState.DONE);
+        assertExecutions("cluster-backup-drill", "fetch, replay, check");
+
+        assertEquals(1, update(live, "DELETE FROM flow"));
+        FailingSteps.NEXT.add("database-restore/replay");
+        end(backups, backups.restore("nms", null, null, PASSPHRASE, "ann"), BackupRunState.FAILED);
+        String copy =
+                end(
+                                backups,
+                                backups.restore("nms", null, null, PASSPHRASE, "ann"),
+                                BackupRunState.DONE)
+                        .id();
+        assertExecutions("database-restore", "fetch, replay, open");
+
+        live.stop(new Epoch(1), StopMode.ORDERLY, LIMIT);
+        end(backups, backups.replaceLive(copy, "ann"), BackupRunState.DONE);
+        assertExecutions("database-replace", "swap, await");
+        live.primary(new Epoch(2), ReplicationMode.ASYNCHRONOUS, false, LIMIT);
+        assertEquals(1, update(live, "DELETE FROM flow"));
+    }
+
+    private Replica postgres(NodeAccess node) throws Exception {
+        Files.setPosixFilePermissions(directory(), PosixFilePermissions.fromString("rwxr-xr-x"));
+        DatabasePlace place =
+                DatabasePlace.offline(
+                        NMS,
+                        node.groups().get(0).instances().get(0).databases().get(0),
+                        LoopbackNode.ALPHA,
+                        node.data(),
+                        node::derive);
+        Children children =
+                new Children(
+                        node.data().resolve("run"),
+                        keep(new Spawner()),
+                        GuardLink.none(),
+                        EnclosureMaker.marks("test", node.data()));
+        ExecutorService workers = Executors.newCachedThreadPool();
+        opened.push(workers::shutdownNow);
+        Replica replica =
+                keep(
+                        new PostgresReplica(
+                                place,
+                                PostgresBinaries.unpacked(node.data().resolve("cache")),
+                                children,
+                                epoch -> InputStream.nullInputStream(),
+                                workers,
+                                System::nanoTime));
+        opened.push(() -> replica.stop(new Epoch(2), StopMode.ORDERLY, LIMIT));
+        return replica;
+    }
+
+    private static int update(Replica database, String sql) throws Exception {
+        Properties login = new Properties();
+        login.setProperty("user", "nms");
+        login.setProperty(
+                "password",
+                Files.readString(database.access().passwordFile().orElseThrow()).strip());
+        try (Connection connection =
+                        new org.postgresql.Driver()
+                                .connect(
+                                        "jdbc:postgresql://127.0.0.1:"
+                                                + database.access().port()
+                                                + "/nms",
+                                        login);
+                Statement statement = connection.createStatement()) {
+            return statement.executeUpdate(sql);
+        }
+    }
+
+    /** Starts three members, and returns the one whose jobs run in the container. */
+    private BackupTestNode cluster(BackupTestNode.Shared shared) throws Exception {
+        BackupTestNode.Opener inBatch =
+                (node, nodeFile, secret) -> keep(manager.open(node, nodeFile, secret)).cluster();
+        BackupTestNode alpha =
+                keep(new BackupTestNode(LoopbackNode.ALPHA, directory(), shared, inBatch));
+        BackupTestNode beta = keep(new BackupTestNode(LoopbackNode.BETA, directory(), shared));
+        BackupTestNode witness =
+                keep(new BackupTestNode(NodeName.of("witness"), directory(), shared));
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                Stream.of(alpha, beta, witness)
+                                        .allMatch(node -> node.peering.hasVoted()));
+        return alpha;
     }
 
     private static BackupRun end(ClusterBackups backups, BackupRun run, BackupRunState expected)

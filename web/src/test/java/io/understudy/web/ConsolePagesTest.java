@@ -5,8 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.understudy.core.view.TasksView;
+import io.understudy.core.view.TasksView.TaskKind;
+import io.understudy.core.view.TasksView.TaskOutcome;
+import io.understudy.core.view.TasksView.TaskResult;
+import io.understudy.core.view.TasksView.TaskView;
 import io.understudy.ejb.aaa.RadiusFixture;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.text.Phrase;
 import io.understudy.web.aaa.SampleCampus;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.devices.SampleDevices;
@@ -105,6 +111,51 @@ class ConsolePagesTest {
     }
 
     @Test
+    void tasksPageShowsResultsAndWhatIsMissing() throws Exception {
+        String night = "2027-01-03T02:30:00Z";
+        TaskResult failed =
+                new TaskResult(
+                        TaskOutcome.FAILED,
+                        "2027-01-02T02:30:00Z",
+                        Phrase.plain("<b>No space left</b>"));
+        server.node.tasks =
+                new TasksView(
+                        List.of(
+                                new TaskView(
+                                        TaskKind.CLUSTER_BACKUP,
+                                        null,
+                                        "alpha",
+                                        "02:30",
+                                        "UTC",
+                                        night,
+                                        null,
+                                        failed),
+                                new TaskView(
+                                        TaskKind.DATABASE_BACKUP,
+                                        "nms",
+                                        "alpha",
+                                        "every 6h",
+                                        "Asia/Seoul",
+                                        night,
+                                        Phrase.of("task.busy"),
+                                        null)),
+                        List.of("beta"));
+        user.visit("tasks.html");
+        browser.until("document.querySelectorAll('tbody tr').length === 2");
+        String page = browser.value("document.querySelector('main').innerText").asText();
+        for (String text :
+                List.of(
+                        "Cluster backup",
+                        "Failed",
+                        "<b>No space left</b>",
+                        "An earlier run",
+                        "tasks of beta")) {
+            assertTrue(page.contains(text), page);
+        }
+        browser.look("tasks");
+    }
+
+    @Test
     void menuGroupWithoutVisibleEntriesIsHidden() {
         user.visit("audit.html");
         browser.value(
@@ -112,8 +163,8 @@ class ConsolePagesTest {
                         + " ['aaa.read', 'devices.read', 'audit.read'].includes(needed), ['aaa']))");
         assertEquals(
                 List.of(
-                        "High availability: index",
-                        "AAA: logins,users,quotas,vouchers,devices",
+                        "Overview: index",
+                        "RADIUS:  logins,users,quotas,vouchers,devices",
                         "Administration: audit"),
                 strings(
                         """

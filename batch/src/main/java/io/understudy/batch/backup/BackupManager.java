@@ -78,11 +78,12 @@ public class BackupManager implements BackupProvider {
                         launcher,
                         new GridJobLocks(locks),
                         task -> threads.execute(() -> inContext.execute(task)));
+        ColdBackupService cold = new ColdBackupService(node, jobs);
         BackupService opened =
                 new BackupService(
-                        new ColdBackupService(node, jobs),
+                        cold,
                         new ClusterBackupService(
-                                node, nodeFile, secretFile, jobs, ArchiveKey::create));
+                                node, nodeFile, secretFile, jobs, cold, ArchiveKey::create));
         runtime.register(name, opened);
         opened.start(node, threads, jobs.threads());
         return opened;

@@ -12,7 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** All backups of one node, and the one timer that starts those that are due. */
+/** All backups of one node, and their periodic upkeep. */
 public final class BackupService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(BackupService.class.getName());
     private static final long CLUSTER_SECONDS = 20;
@@ -29,7 +29,7 @@ public final class BackupService implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /** Follows the schedules from now on. */
+    /** Begins the upkeep and the health checks. */
     public synchronized void start(
             NodeAccess node, ScheduledExecutorService timer, Executor threads) {
         timers.add(
@@ -38,11 +38,7 @@ public final class BackupService implements AutoCloseable {
                         CLUSTER_SECONDS,
                         CLUSTER_SECONDS,
                         TimeUnit.SECONDS));
-        node.whenConfigured(
-                () -> {
-                    cold.configured();
-                    guarded(() -> threads.execute(() -> startCold(timer)));
-                });
+        node.whenConfigured(() -> guarded(() -> threads.execute(() -> startCold(timer))));
         startCold(timer);
         node.useForRehearsals(cluster::compareAndWait);
         node.checks().register("database-backups", CHECK_INTERVAL, cold::faults);

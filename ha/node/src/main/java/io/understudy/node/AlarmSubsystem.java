@@ -39,7 +39,7 @@ record AlarmSubsystem(AlarmRegistry registry, AlarmExchange exchange, AlarmHisto
         return new AlarmSubsystem(registry, exchange, file);
     }
 
-    private static List<NodeName> onlinePeers(ClusterSubsystem cluster) {
+    static List<NodeName> onlinePeers(ClusterSubsystem cluster) {
         Heartbeat heartbeat = cluster.peering().heartbeat();
         Optional<NodeConfiguration.Role> witness = Optional.of(NodeConfiguration.Role.WITNESS);
         return heartbeat.facts().stream()

@@ -21,6 +21,7 @@ import io.understudy.node.pairing.PairDesk;
 import io.understudy.node.pairing.ServingLook;
 import io.understudy.node.service.ServiceLogs;
 import io.understudy.node.status.ClusterViews;
+import io.understudy.node.task.ClusterTasks;
 
 /** Builds the two interfaces of a node from its subsystems. */
 record NodeApiFactory(
@@ -89,7 +90,12 @@ record NodeApiFactory(
                 splits.service(),
                 host.publishing(),
                 procedures.upgrades(),
-                procedures.rehearsals());
+                procedures.rehearsals(),
+                new ClusterTasks(
+                        procedures.tasks(),
+                        cluster.server(),
+                        cluster.client(),
+                        () -> AlarmSubsystem.onlinePeers(cluster)));
     }
 
     /** Creates the interface for cold standby, access control and alerts. */
@@ -106,6 +112,7 @@ record NodeApiFactory(
                 recovery.recoveries(),
                 status.views(),
                 context.checks(),
+                procedures.tasks(),
                 context.wall(),
                 context.nanos(),
                 procedures.rehearsals()::compareBy);

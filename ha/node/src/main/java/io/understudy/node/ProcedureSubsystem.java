@@ -4,15 +4,18 @@ import io.understudy.cluster.member.ReleaseSwitch;
 import io.understudy.node.procedure.ClientProbes;
 import io.understudy.node.procedure.ProcedureContext;
 import io.understudy.node.procedure.ProcedureRepository;
+import io.understudy.node.procedure.ProcedureTasks;
 import io.understudy.node.procedure.RehearsalService;
 import io.understudy.node.procedure.ServerCrash;
 import io.understudy.node.procedure.UpgradeRunner;
 import io.understudy.node.procedure.UpgradeService;
+import io.understudy.node.task.TaskScheduler;
 import java.time.Duration;
 import java.util.List;
 
-/** Rolling upgrades and failover rehearsals. */
-record ProcedureSubsystem(UpgradeService upgrades, RehearsalService rehearsals) {
+/** Rolling upgrades, failover rehearsals and the task scheduler. */
+record ProcedureSubsystem(
+        UpgradeService upgrades, RehearsalService rehearsals, TaskScheduler tasks) {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -54,6 +57,11 @@ record ProcedureSubsystem(UpgradeService upgrades, RehearsalService rehearsals) 
                             rehearsals.tick();
                             return List.of();
                         });
-        return new ProcedureSubsystem(new UpgradeService(shared, releases), rehearsals);
+        TaskScheduler tasks =
+                new TaskScheduler(
+                        context.node().name().value(), context.wall()::instant, context.nanos());
+        tasks.register(new ProcedureTasks(shared, rehearsals)::list);
+        context.checks().register("tasks", Duration.ofSeconds(10), tasks::faults);
+        return new ProcedureSubsystem(new UpgradeService(shared, releases), rehearsals, tasks);
     }
 }

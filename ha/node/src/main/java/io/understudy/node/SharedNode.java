@@ -31,6 +31,7 @@ import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.LoserData;
 import io.understudy.node.status.ClusterViews;
+import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
@@ -59,6 +60,7 @@ record SharedNode(
         Recoveries recoveries,
         ClusterViews views,
         AlarmChecks checks,
+        TaskScheduler tasks,
         Clock wall,
         LongSupplier nanos,
         Consumer<StandbyComparison> rehearsals)

@@ -66,6 +66,7 @@ import io.understudy.cli.notice.NoticeCommands;
 import io.understudy.cli.people.PeopleCommands;
 import io.understudy.cli.presence.UserCommands;
 import io.understudy.cli.procedure.RehearseCommands;
+import io.understudy.cli.procedure.TasksCommand;
 import io.understudy.cli.procedure.UpgradeCommand;
 import io.understudy.cli.publish.PublishCheckCommand;
 import io.understudy.cli.services.DisableCommand;
@@ -163,6 +164,7 @@ final class CommandTable {
         tree.add("cluster upgrade", UpgradeCommand::create, "upgrade");
         tree.add("cluster support", SupportCommand::new, "support");
         tree.add("cluster info", c -> new InfoCommand(c, "ha-info", SavedInfos::ha), "ha-info");
+        tree.add("cluster tasks", TasksCommand::new);
         tree.add("node", NodeCommand::group);
         tree.add("node list", NodeListCommand::new);
         tree.add("node stop", NodeStopCommand::new);

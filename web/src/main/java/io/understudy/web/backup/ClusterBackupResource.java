@@ -75,7 +75,7 @@ public class ClusterBackupResource {
      *
      * @param database NAME or INSTANCE/NAME; null if there is only one
      * @param time with its zone; null for the newest data
-     * @param archive null for the one that suits the time
+     * @param archive an archive or a backup set; null for the one that suits the time
      * @param passphrase null for that of the schedule
      */
     public record RestoreRequest(String database, String time, String archive, String passphrase) {

@@ -7607,6 +7607,22 @@ paths:
                 $ref: "#/components/schemas/Done"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/tasks:
+    get:
+      tags:
+      - "tasks"
+      operationId: "listTasks"
+      summary: "List the scheduled tasks"
+      x-permission: "cluster.read"
+      responses:
+        "200":
+          description: "Each task's last result and next time"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TasksView"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/texts:
     get:
       tags:
@@ -16173,6 +16189,93 @@ components:
           format: "int64"
       required:
       - "millis"
+    TasksTaskKind:
+      type: "string"
+      enum:
+      - "CLUSTER_BACKUP"
+      - "UPLOAD"
+      - "DRILL"
+      - "CONTENT_CHECK"
+      - "DATABASE_BACKUP"
+      - "PREFLIGHT"
+      - "REHEARSAL"
+      - "UPGRADE"
+    TasksTaskOutcome:
+      type: "string"
+      enum:
+      - "RUNNING"
+      - "DONE"
+      - "FAILED"
+      - "SKIPPED"
+    TasksTaskResult:
+      type: "object"
+      properties:
+        outcome:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/TasksTaskOutcome"
+        time:
+          type:
+          - "string"
+          - "null"
+        problem:
+          type:
+          - "string"
+          - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+    TasksTaskView:
+      type: "object"
+      properties:
+        kind:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/TasksTaskKind"
+        instance:
+          type:
+          - "string"
+          - "null"
+        node:
+          type:
+          - "string"
+          - "null"
+        schedule:
+          type:
+          - "string"
+          - "null"
+        zone:
+          type:
+          - "string"
+          - "null"
+        next:
+          type:
+          - "string"
+          - "null"
+        waitingFor:
+          type:
+          - "string"
+          - "null"
+        last:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/TasksTaskResult"
+        waitingForMessage:
+          $ref: "#/components/schemas/Phrase"
+    TasksView:
+      type: "object"
+      properties:
+        tasks:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/TasksTaskView"
+        unanswered:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
     TextsView:
       type: "object"
       properties:

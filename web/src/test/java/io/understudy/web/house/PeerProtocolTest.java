@@ -117,6 +117,7 @@ class PeerProtocolTest {
                                 "stream /content-check/start",
                                 "stream /history/compare",
                                 "stream /history/positions",
+                                "stream /tasks",
                                 "stream /service/act",
                                 "stream /service/image")),
                 newer,

@@ -34,6 +34,7 @@ import io.understudy.core.view.MoveView;
 import io.understudy.core.view.OperationView;
 import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.SetAsideView;
+import io.understudy.core.view.TasksView;
 import io.understudy.core.view.WitnessView;
 import io.understudy.node.alarm.AlarmRegistry;
 import io.understudy.node.availability.AvailabilityHistory;
@@ -693,6 +694,7 @@ public final class RememberingNode
                     () -> historyTime == null ? Instant.now() : historyTime,
                     Set::of);
 
+    public volatile TasksView tasks = new TasksView(List.of(), List.of());
     public final FakeProcedures procedures = new FakeProcedures();
 
     /** Returns the node of which this is every part. */
@@ -724,7 +726,8 @@ public final class RememberingNode
                             Phrase.of("publish.nothing.next"));
                 },
                 procedures,
-                procedures);
+                procedures,
+                () -> tasks);
     }
 
     /** Returns the accounts, sessions and audit log of this node. */

@@ -242,16 +242,11 @@ public final class ArchiveJobs {
                 .or(() -> find(id).map(CompletableFuture::completedFuture));
     }
 
-    /** Returns when this node last began a scheduled backup. */
-    Optional<Instant> lastScheduled() {
+    Optional<RunSummary> last(BackupRunKind kind) {
         return runs.of(CLUSTER).stream()
-                .filter(
-                        run ->
-                                run.request().by().equals(Run.SCHEDULE)
-                                        && run.request().kind() == CopyRequest.Kind.BACKUP)
-                .map(Run::begun)
-                .filter(begun -> !begun.isAfter(node.wall().instant()))
-                .findFirst();
+                .filter(run -> RunSummary.kind(run) == kind)
+                .findFirst()
+                .map(RunSummary::of);
     }
 
     /** Returns the backup that is being written on any node. */

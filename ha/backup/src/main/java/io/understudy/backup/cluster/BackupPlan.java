@@ -4,7 +4,6 @@ import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.archive.Store;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
-import io.understudy.core.copy.Due;
 import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
@@ -254,15 +253,6 @@ record BackupPlan(
 
     private Schedule times() {
         return Schedule.of(schedule);
-    }
-
-    /**
-     * A time that was missed, for instance while both nodes were off, is due once.
-     *
-     * @param since counts instead of the recorded time if a wrong clock has put that far ahead
-     */
-    boolean isDue(ZonedDateTime now, Instant since) {
-        return Due.of(times(), Optional.of(settledUntil), since.plusNanos(1), true, now).now();
     }
 
     BackupSchedule scheduleView(ZonedDateTime now) {

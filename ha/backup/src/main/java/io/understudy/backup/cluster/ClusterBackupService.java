@@ -6,9 +6,11 @@ import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.catalog.SetCatalog;
 import io.understudy.backup.repository.RestorePoint;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
+import io.understudy.backup.set.SetId;
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.parse.Problem;
@@ -50,7 +52,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The cluster backups of one node: answers requests, and starts what the schedule says is due. */
+/** The cluster backups of one node. */
 public final class ClusterBackupService implements ClusterBackups, AutoCloseable {
 
     private static final Duration COMPARE_LIMIT = Duration.ofHours(2);
@@ -65,7 +67,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     private final ContentChecks checks;
     private final PeerStates states;
     private final RecoveryRequests requests;
-    private final BackupScheduler scheduler;
+
     private final PeriodicTask holding;
     private final PeriodicTask upkeep;
 
@@ -80,6 +82,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
             Path nodeFile,
             Path secretFile,
             JobPlatform platform,
+            SetCatalog sets,
             Function<Passphrase, ArchiveKey> keys) {
         this.node = node;
         plans = new BackupPlanRepository(node);
@@ -89,7 +92,8 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         ArchiveSource source =
                 new ArchiveSource(node, new StoreSource(node, logs), nodeFile, secretFile);
         ClusterTask.Context context =
-                new ClusterTask.Context(node, plans, source, catalog, repositories, logs, keys);
+                new ClusterTask.Context(
+                        node, plans, source, catalog, sets, repositories, logs, keys);
         jobs = new ArchiveJobs(context, platform);
         restored = new RestoredDatabases(node);
         checks = new ContentChecks(node);
@@ -99,7 +103,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         holding = new PeriodicTask(Duration.ZERO, workers, node.nanos());
         upkeep = new PeriodicTask(Duration.ofSeconds(30), workers, node.nanos());
         states = new PeerStates(node, this::ownState, () -> holding.startIfDue(this::hold));
-        scheduler = new BackupScheduler(context, jobs, requests, states, checks);
+        node.tasks().register(new BackupTasks(context, jobs, requests, states, checks)::list);
         logs.whenShipped(states::exchange);
     }
 
@@ -190,7 +194,6 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         holding.startIfDue(this::hold);
         upkeep.startIfDue(this::upkeep);
         logs.ship();
-        scheduler.tick(plan);
     }
 
     /** Each node does this at once, because it may write its first archive only months later. */
@@ -261,14 +264,31 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         } catch (BackupException e) {
             throw new RefusedException(ErrorCode.MALFORMED_REQUEST, e.phrase(), e.next());
         }
+        Store store = requests.database(database);
+        boolean fromSet =
+                archive == null
+                        ? until.isEmpty() && passphrase == null && hasOnlySets(store)
+                        : SetId.isValid(archive);
+        if (fromSet && until.isPresent()) {
+            throw new RefusedException(
+                    ErrorCode.MALFORMED_REQUEST, Phrase.of("backup.set-has-no-log"));
+        }
         RestoreTask.Order order =
                 new RestoreTask.Order(
-                        requests.database(database),
+                        store,
                         until.orElse(null),
                         archive,
-                        passphrase(passphrase).reveal(),
+                        fromSet ? "" : passphrase(passphrase).reveal(),
                         by);
         return requests.restore(order).view(Locale.ROOT);
+    }
+
+    private boolean hasOnlySets(Store store) throws RefusedException {
+        return plans.plan().lastSuccess() == null
+                && ArchiveCatalog.attempt(() -> new Stores(node).instanceOf(store))
+                        .copies()
+                        .flatMap(plan -> plan.database(store.name()))
+                        .isPresent();
     }
 
     @Override

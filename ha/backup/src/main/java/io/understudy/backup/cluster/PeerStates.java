@@ -94,4 +94,9 @@ final class PeerStates {
     Optional<DatabaseLog.State> log(Store store) {
         return ofActive(store).map(state -> state.logs().get(store.toString()));
     }
+
+    /** Returns the runs that other nodes reported last, also those that are now unreachable. */
+    Stream<RunSummary> runsOfOthers() {
+        return others.values().stream().flatMap(state -> state.runs().stream());
+    }
 }

@@ -4,6 +4,7 @@ import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.catalog.SetCatalog;
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.LogPiece;
 import io.understudy.backup.repository.Repository;
@@ -13,6 +14,9 @@ import io.understudy.backup.restore.RestoredDatabase;
 import io.understudy.backup.restore.SavedLog;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
+import io.understudy.backup.set.Manifest;
+import io.understudy.backup.set.SetContent;
+import io.understudy.backup.set.SetId;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.node.face.RefusedException;
@@ -21,7 +25,10 @@ import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,13 +46,15 @@ public final class RestoreTask extends ClusterTask {
     private final RecoveryRequests requests;
     private final Map<Store, RestoredDatabase> databases = new LinkedHashMap<>();
     private RestorePoint point;
+    private Optional<Instant> timeOfSet = Optional.empty();
 
     /**
      * What to restore. It may travel to the active node.
      *
      * @param store null for a drill
      * @param until null for the newest data
-     * @param archive null for the one that suits
+     * @param archive an archive or a backup set; null for the one that suits
+     * @param passphrase empty for a backup set
      */
     record Order(Store store, Instant until, String archive, String passphrase, String by) {
         @Override
@@ -74,8 +83,11 @@ public final class RestoreTask extends ClusterTask {
     /** Unpacks the databases from the archive, and fetches their log. */
     public void fetch() throws IOException, RefusedException {
         enterSilent(RunPart.Step.PREPARING);
+        if (!isDrill() && order.passphrase().isEmpty()) {
+            fetchSet(order.store());
+            return;
+        }
         if (!isDrill()) {
-
             context.logs().flush(order.store());
         }
         Map<String, BackupArchive> onNodes = new HashMap<>();
@@ -114,6 +126,51 @@ public final class RestoreTask extends ClusterTask {
         }
         for (RestoredDatabase database : databases.values()) {
             database.fetchLog(this::advance);
+        }
+    }
+
+    private void fetchSet(Store store) throws IOException, RefusedException {
+        SetCatalog.StoredSet set =
+                context.sets().setsOf(store.instanceName(), store.name()).stream()
+                        .filter(one -> isMeant(one.manifest()))
+                        .max(Comparator.comparing(one -> one.manifest().id()))
+                        .orElseThrow(
+                                () ->
+                                        new BackupException(
+                                                Phrase.of(
+                                                        "backup.no-set", node.node().name(), store),
+                                                Phrase.of("heard.do-choose", store.instance())));
+        SetId id = set.manifest().id();
+        part().set(id.text());
+        timeOfSet = Optional.of(set.manifest().origin().taken());
+        enterSilent(RunPart.Step.LOADING);
+        try (SetContent content =
+                set.folder()
+                        .content(store.instanceName(), store.name(), id, Duration.ofMinutes(1))) {
+            requests.discard(store);
+            load(store, content, Optional.empty());
+            content.transferTo(OutputStream.nullOutputStream());
+            content.finish();
+        }
+    }
+
+    /** A share may also hold the sets of the cluster from which this one was restored. */
+    private boolean isMeant(Manifest set) {
+        return order.archive() == null
+                ? set.origin().generation().equals(Generation.idOf(node))
+                : set.id().text().equals(order.archive());
+    }
+
+    private void load(Store store, InputStream content, Optional<SavedLog> logs)
+            throws IOException {
+        Optional<DatabasePlace> found = kept.place(store);
+        if (found.isPresent()) {
+            kept.sweep(store);
+            databases.put(
+                    store,
+                    new RestoredDatabase(
+                                    found.get(), kept.options(isDrill() ? DRILL : RESTORED), logs)
+                            .unpack(content));
         }
     }
 
@@ -176,17 +233,7 @@ public final class RestoreTask extends ClusterTask {
                 new ArchiveReader.Visitor() {
                     @Override
                     public void store(Store store, InputStream content) throws IOException {
-                        Optional<DatabasePlace> place = kept.place(store);
-                        if (place.isPresent()) {
-                            kept.sweep(store);
-                            databases.put(
-                                    store,
-                                    new RestoredDatabase(
-                                                    place.get(),
-                                                    kept.options(isDrill() ? DRILL : RESTORED),
-                                                    logs)
-                                            .unpack(content));
-                        }
+                        load(store, content, logs);
                     }
                 };
         if (isDrill()) {
@@ -221,7 +268,7 @@ public final class RestoreTask extends ClusterTask {
                         store.instance(),
                         store.name(),
                         node.node().name().value(),
-                        point.timeOf(store).toString(),
+                        timeOfSet.orElseGet(() -> point.timeOf(store)).toString(),
                         database.directory().toString(),
                         database.open(0).command());
         kept.add(store, database, view);

@@ -6,6 +6,8 @@ import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.CopyRunView;
+import io.understudy.core.view.TasksView.TaskOutcome;
+import io.understudy.core.view.TasksView.TaskResult;
 import io.understudy.text.Phrase;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -84,6 +86,11 @@ record RunSummary(
                 warnings.stream().map(warning -> warning.in(locale)).toList(),
                 step,
                 totalBytes);
+    }
+
+    TaskResult result() {
+        TaskOutcome end = error == null ? TaskOutcome.DONE : TaskOutcome.FAILED;
+        return TaskResult.of(ended == null ? TaskOutcome.RUNNING : end, started, error);
     }
 
     static String seconds(Instant time) {

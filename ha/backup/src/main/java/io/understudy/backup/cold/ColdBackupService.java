@@ -2,10 +2,13 @@ package io.understudy.backup.cold;
 
 import io.understudy.backup.api.CopyControl;
 import io.understudy.backup.api.CopyRequest;
+import io.understudy.backup.catalog.SetCatalog;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
+import io.understudy.backup.set.SetFolder;
 import io.understudy.core.alarm.Fault;
+import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.CopiesView;
@@ -16,18 +19,19 @@ import io.understudy.core.view.PreflightView;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
-import io.understudy.os.threads.Threads;
+import io.understudy.node.task.ScheduledTask;
 import io.understudy.text.Phrase;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The cold-standby backups of one node. Nothing is opened until an instance has such databases. */
-public final class ColdBackupService implements CopyControl, AutoCloseable {
+public final class ColdBackupService implements CopyControl, SetCatalog, AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(ColdBackupService.class.getName());
 
@@ -39,9 +43,6 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
     private final NodeAccess node;
     private final JobPlatform jobs;
 
-    /** A preflight takes minutes, and the container has one thread for all that is begun there. */
-    private final ExecutorService preflights = Threads.blocking("understudy-preflight", 1);
-
     private boolean ended;
     private volatile ColdComponents parts;
     private String trouble = "";
@@ -50,11 +51,17 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
     public ColdBackupService(NodeAccess node, JobPlatform jobs) {
         this.node = node;
         this.jobs = jobs;
+        node.tasks().register(this::tasks);
     }
 
-    /** To be called when the configuration has changed: a new schedule counts from now. */
-    public void configured() {
-        Optional.ofNullable(parts).ifPresent(present -> present.schedule().configured());
+    private List<ScheduledTask> tasks() {
+        ColdComponents present = parts;
+        return present == null
+                ? List.of()
+                : Stream.concat(
+                                present.schedule().tasks().stream(),
+                                present.comparisons().tasks(present.places().instances()).stream())
+                        .toList();
     }
 
     /** Returns what runs the steps of the jobs. */
@@ -66,7 +73,7 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
     @Override
     public synchronized void close() {
         ended = true;
-        preflights.shutdownNow();
+
         Optional.ofNullable(parts).ifPresent(ColdComponents::close);
         parts = null;
     }
@@ -84,7 +91,6 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
         }
         if (beats % SETS_EVERY == 0) {
             present.arrivals().look();
-            compare(present);
         }
         beats++;
     }
@@ -94,16 +100,6 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
      */
     public List<Fault> faults() throws IOException, RefusedException {
         return isNeeded() ? new ColdFaults(node, present()).find() : List.of();
-    }
-
-    /** The node that serves compares the two every day. */
-    private void compare(ColdComponents present) {
-        for (InstanceConfiguration instance : present.places().instances()) {
-            if (present.preflightSchedule()
-                    .claimRun(instance.name(), node.serves(instance.name()))) {
-                preflights.execute(() -> present.comparisons().look(instance));
-            }
-        }
     }
 
     /** Returns whether an instance of this node has cold databases. */
@@ -242,5 +238,18 @@ public final class ColdBackupService implements CopyControl, AutoCloseable {
         return anew
                 ? present.comparisons().look(cold)
                 : known.orElse(new PreflightView(instance.value(), null, false, List.of()));
+    }
+
+    @Override
+    public List<StoredSet> setsOf(InstanceName instance, String database)
+            throws IOException, RefusedException {
+        ColdComponents present = present();
+        CopyPlan plan = cold(present, instance).copies().orElseThrow();
+        List<StoredSet> sets = new ArrayList<>();
+        for (SetFolder folder :
+                List.of(present.places().backups(plan), present.places().restores(plan))) {
+            folder.sets(instance, database).forEach(set -> sets.add(new StoredSet(folder, set)));
+        }
+        return sets;
     }
 }

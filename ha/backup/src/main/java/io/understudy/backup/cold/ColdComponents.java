@@ -24,7 +24,6 @@ record ColdComponents(
         CopyMemory memory,
         ColdSchedule schedule,
         Comparisons comparisons,
-        PreflightSchedule preflightSchedule,
         ResourceStack closed)
         implements AutoCloseable {
 
@@ -56,21 +55,15 @@ record ColdComponents(
             ColdSchedule schedule = new ColdSchedule(node, places, scheduler, views, lastCopies);
             Preflight preflight = new Preflight(node, places, node.node().peerPort());
             closed.add(preflight);
-            Comparisons comparisons = new Comparisons(preflight);
+            Comparisons comparisons = new Comparisons(node, preflight);
+            closed.add(comparisons);
             arrivals.forgetCut();
             closed.add(new SetArrivals(node.server(), arrivals));
             node.useForMoves(new LastCopySender(node, places, scheduler, views, record));
             node.useForSplits(new SplitDumps(node, places, restore));
             return new ColdComponents(
-                    places,
-                    scheduler,
-                    arrivals,
-                    views,
-                    memory,
-                    schedule,
-                    comparisons,
-                    new PreflightSchedule(node.nanos()),
-                    closed);
+                    places, scheduler, arrivals, views, memory, schedule, comparisons, closed);
+
         } catch (IOException | RuntimeException e) {
             closed.close();
             throw e;

@@ -12,24 +12,34 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.time.DurationText;
 import io.understudy.core.time.Schedule;
 import io.understudy.core.view.CopiesView;
+import io.understudy.core.view.CopyRunView;
+import io.understudy.core.view.TasksView.TaskKind;
+import io.understudy.core.view.TasksView.TaskOutcome;
+import io.understudy.core.view.TasksView.TaskResult;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.face.RefusedException;
+import io.understudy.node.task.ScheduledTask;
+import io.understudy.node.task.ScheduledTask.Timing;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The clockwork of the node that serves an instance: begins runs, and raises an alarm where a copy
- * is late, a run was missed, or service began with old data.
+ * The backup tasks of the instances that this node serves. Also reports a late backup, and a
+ * takeover with old data.
  */
 final class ColdSchedule {
 
@@ -38,14 +48,10 @@ final class ColdSchedule {
     private static final Duration AGES_WHILE_LATE = Duration.ofSeconds(10);
 
     /**
-     * Since when this node serves, with which schedule, and from when the newest set was that it
-     * had then: the other node's runs are known by what came of them.
+     * Since when this node serves, and from when the newest set was that it had then: the other
+     * node's runs are known by what came of them.
      */
-    private record Duty(
-            Instant since,
-            String schedule,
-            Optional<Instant> scheduledSince,
-            Optional<Instant> came) {}
+    private record Duty(Instant since, Optional<Instant> came) {}
 
     private final NodeAccess node;
     private final Places places;
@@ -57,7 +63,6 @@ final class ColdSchedule {
     private final Map<InstanceName, ZonedDateTime> missed = new ConcurrentHashMap<>();
     private final Map<String, Duration> late = new ConcurrentHashMap<>();
     private Instant agesSeen = Instant.MIN;
-    private volatile Instant configured = Instant.MAX;
 
     ColdSchedule(
             NodeAccess node,
@@ -70,11 +75,6 @@ final class ColdSchedule {
         this.places = places;
         this.scheduler = scheduler;
         this.views = views;
-    }
-
-    /** A changed schedule counts from now on, however late the next look is. */
-    void configured() {
-        configured = node.wall().instant();
     }
 
     /** To be called every second. */
@@ -93,10 +93,10 @@ final class ColdSchedule {
                 continue;
             }
             CopyPlan plan = instance.copies().orElseThrow();
-            Duty duty = duty(instance, plan, now);
+            Duty duty = duty(instance, now);
             if (plan.mode() != CopyPlan.Mode.OFF) {
                 Cold.all(instance).forEach(cold -> scheduled.add(key(cold)));
-                schedule(instance, plan, duty, now);
+
                 if (ages) {
                     ages(instance, plan, duty, now);
                 }
@@ -125,18 +125,12 @@ final class ColdSchedule {
         }
     }
 
-    private Duty duty(InstanceConfiguration instance, CopyPlan plan, Instant now) {
-        Duty before = duties.get(instance.name());
-        if (before == null) {
+    private Duty duty(InstanceConfiguration instance, Instant now) {
+        if (!duties.containsKey(instance.name())) {
             tookOver(instance, now);
-            Optional<Instant> came = views.newestHere(instance.name());
-            before = new Duty(now, plan.schedule(), Optional.empty(), came);
-        } else if (!before.schedule().equals(plan.schedule())) {
-            Instant changed = configured.isBefore(now) ? configured : now;
-            before = new Duty(before.since(), plan.schedule(), Optional.of(changed), before.came());
+            duties.put(instance.name(), new Duty(now, views.newestHere(instance.name())));
         }
-        duties.put(instance.name(), before);
-        return before;
+        return duties.get(instance.name());
     }
 
     /** An operator is told how old the data is with which this node takes over. */
@@ -156,35 +150,82 @@ final class ColdSchedule {
         lastCopies.forget(instance.name());
     }
 
-    private void schedule(InstanceConfiguration instance, CopyPlan plan, Duty duty, Instant now) {
-        ZonedDateTime here = now.atZone(zone(plan));
-        Schedule schedule = Schedule.of(plan.schedule());
-        Optional<Instant> begun = begun(instance.name(), duty);
-        Due due = Due.of(schedule, begun, duty.since(), plan.makeUp(), here);
-        Optional<ZonedDateTime> time = due.missed();
-        if (time.isPresent() && !time.get().equals(missed.put(instance.name(), time.get()))) {
-            String missedAt = time.get().toOffsetDateTime().toString();
-            Map<String, String> details =
-                    Map.of("node", node.node().name().value(), "time", missedAt);
-            node.tell(Optional.of(instance.name()), "WARNING", "COPY_MISSED", details);
+    List<ScheduledTask> tasks() {
+        List<ScheduledTask> tasks = new ArrayList<>();
+        for (InstanceConfiguration instance : places.instances()) {
+            Duty duty = duties.get(instance.name());
+            CopyPlan plan = instance.copies().orElseThrow();
+            if (duty != null && node.serves(instance.name()) && plan.mode() != CopyPlan.Mode.OFF) {
+                tasks.add(task(instance, plan, duty));
+            }
         }
-        if (due.now() && !scheduler.busy(instance.name())) {
-            begin(instance, plan);
-        }
+        return tasks;
     }
 
-    private Optional<Instant> begun(InstanceName instance, Duty duty) {
-        Optional<Instant> run =
-                scheduler.runs().of(instance).stream()
-                        .filter(r -> r.request().kind() == CopyRequest.Kind.BACKUP)
-                        .map(Run::begun)
+    private ScheduledTask task(InstanceConfiguration instance, CopyPlan plan, Duty duty) {
+        Optional<Run> run =
+                scheduler.runs().of(instance.name()).stream()
+                        .filter(one -> one.request().kind() == CopyRequest.Kind.BACKUP)
                         .findFirst();
-        return Stream.of(run, duty.came(), duty.scheduledSince())
-                .flatMap(Optional::stream)
-                .max(Instant::compareTo);
+        Optional<Instant> begun =
+                Stream.concat(run.map(Run::begun).stream(), duty.came().stream())
+                        .max(Instant::compareTo);
+        Optional<TaskResult> last =
+                Optional.ofNullable(missed.get(instance.name()))
+                        .map(ZonedDateTime::toInstant)
+                        .filter(time -> !plan.makeUp() && time.isAfter(begun.orElse(Instant.MIN)))
+                        .map(
+                                time ->
+                                        TaskResult.of(
+                                                TaskOutcome.SKIPPED,
+                                                time,
+                                                Phrase.of("task.not-made-up")))
+                        .or(
+                                () ->
+                                        run.filter(one -> begun.equals(Optional.of(one.begun())))
+                                                .map(ColdSchedule::result))
+                        .or(() -> begun.map(time -> TaskResult.of(TaskOutcome.DONE, time, null)));
+        return new ScheduledTask(
+                TaskKind.DATABASE_BACKUP,
+                instance.name().value(),
+                Timing.of(plan.schedule(), zone(plan), begun, duty.since()),
+                last,
+                (due, waited) -> start(instance, plan, due));
     }
 
-    private void begin(InstanceConfiguration instance, CopyPlan plan) {
+    private static TaskResult result(Run run) {
+        CopyRunView view = run.view();
+        TaskOutcome end = view.state().equals("DONE") ? TaskOutcome.DONE : TaskOutcome.FAILED;
+        return TaskResult.of(
+                run.ended() ? end : TaskOutcome.RUNNING,
+                run.begun(),
+                view.parts().stream()
+                        .map(CopyRunView.Part::problem)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    private void start(InstanceConfiguration instance, CopyPlan plan, ZonedDateTime due)
+            throws RefusedException, IOException {
+        boolean isMissed = due.plus(Due.ON_TIME).toInstant().isBefore(node.wall().instant());
+        if (isMissed && !due.equals(missed.put(instance.name(), due))) {
+            node.tell(
+                    Optional.of(instance.name()),
+                    "WARNING",
+                    "COPY_MISSED",
+                    Map.of(
+                            "node",
+                            node.node().name().value(),
+                            "time",
+                            due.toOffsetDateTime().toString()));
+        }
+        if (isMissed && !plan.makeUp()) {
+            return;
+        }
+        if (scheduler.busy(instance.name())) {
+            throw ScheduledTask.waiting("task.busy");
+        }
         List<String> wanted =
                 plan.databases().stream()
                         .filter(ColdDatabase::backup)
@@ -198,11 +239,7 @@ final class ColdSchedule {
                         Optional.empty(),
                         false,
                         Run.SCHEDULE);
-        try {
-            scheduler.begin(Run.begin(node, request, wanted));
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the run by schedule cannot be kept", e);
-        }
+        scheduler.begin(Run.begin(node, request, wanted));
     }
 
     private void ages(InstanceConfiguration instance, CopyPlan plan, Duty duty, Instant now) {

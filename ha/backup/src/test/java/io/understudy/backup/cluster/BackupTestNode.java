@@ -16,6 +16,7 @@ import io.understudy.core.timing.Timers;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.alarm.AlarmChecks;
+import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
@@ -34,6 +35,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
@@ -47,6 +50,8 @@ public final class BackupTestNode implements AutoCloseable {
 
     final Path data;
     public final Peering peering;
+    public final NodeAccess access;
+    public final TaskScheduler tasks;
     public final ClusterBackupService backups;
 
     /** Whether jobs are left unstarted, as if they took long. */
@@ -60,16 +65,19 @@ public final class BackupTestNode implements AutoCloseable {
     public static final class Shared {
         final int port = LoopbackNode.freePort();
         volatile String secret = Secret.fresh();
-        volatile Instant now = Instant.parse("2026-03-01T01:00:00Z");
-        volatile List<GroupConfiguration> groups = List.of();
-        volatile Optional<NodeName> active = Optional.of(LoopbackNode.BETA);
+        public volatile Instant now = Instant.parse("2026-03-01T01:00:00Z");
+        public volatile List<GroupConfiguration> groups = List.of();
+        public volatile Optional<NodeName> active = Optional.of(LoopbackNode.BETA);
         volatile boolean peerHeard = true;
 
         /** How far the wall clock has been set back. */
         volatile Duration clockBack = Duration.ZERO;
 
         volatile Optional<ChangeLog> log = Optional.empty();
-        volatile Optional<StandbyContents> contents = Optional.empty();
+        public volatile Optional<StandbyContents> contents = Optional.empty();
+
+        /** Replaces the database of two empty files. */
+        public volatile Optional<BaseBackups> database = Optional.empty();
     }
 
     /** Creates the backups of a node from its node file and secret file. */
@@ -85,6 +93,11 @@ public final class BackupTestNode implements AutoCloseable {
     public BackupTestNode(NodeName name, Path directory, Shared shared, Opener opener)
             throws IOException {
         this.shared = shared;
+        tasks =
+                new TaskScheduler(
+                        name.value(),
+                        () -> shared.now.minus(shared.clockBack),
+                        () -> shared.now.toEpochMilli() * 1_000_000);
         data = Files.createDirectories(directory.resolve(name.value()));
         Path secretFile = Files.writeString(directory.resolve("secret"), shared.secret);
         secret = Secret.of(Files.readAllBytes(secretFile));
@@ -98,7 +111,7 @@ public final class BackupTestNode implements AutoCloseable {
         file.put("cluster.port", Integer.toString(shared.port));
         node = NodeFile.read(file).orThrow();
         peering = new Peering(node, data, secret, "0.3.0", Timers.FAST, alarm -> {});
-        NodeAccess access =
+        access =
                 (NodeAccess)
                         Proxy.newProxyInstance(
                                 NodeAccess.class.getClassLoader(),
@@ -118,13 +131,21 @@ public final class BackupTestNode implements AutoCloseable {
                                         run(job, key);
                                     }
                                 }.on(Runnable::run),
+                                (instance, database) -> List.of(),
                                 passphrase -> ArchiveKey.create(passphrase, 10));
         peering.start();
     }
 
-    private Object answer(String method, Object[] arguments) {
+    /** Does what the timers of the application do. */
+    public void tick() {
+        backups.tick();
+        tasks.tick();
+    }
+
+    private Object answer(String method, Object[] arguments) throws Exception {
         return switch (method) {
             case "node" -> node;
+            case "tasks" -> tasks;
             case "data" -> data;
             case "derive" -> secret.ofNodes().deriveHex((String) arguments[0]);
             case "deriveOfMembers" -> secret.deriveHex((String) arguments[0]);
@@ -136,11 +157,16 @@ public final class BackupTestNode implements AutoCloseable {
             case "isRemoved" -> false;
             case "whenConfigured", "useForRehearsals" -> null;
             case "active" -> shared.active;
+            case "restart" ->
+                    CompletableFuture.completedFuture(((Callable<?>) arguments[1]).call());
             case "epoch" -> 3L;
             case "serves" -> isActive();
             case "contents" -> shared.contents;
             case "checks" -> (AlarmChecks) (name, interval, check) -> {};
-            case "baseBackups" -> Optional.of(new Keeper(shared.log)).filter(any -> isActive());
+            case "baseBackups" ->
+                    shared.database
+                            .or(() -> Optional.of(new Keeper(shared.log)))
+                            .filter(any -> isActive());
             case "wall" -> Clock.fixed(shared.now.minus(shared.clockBack), ZoneOffset.UTC);
             case "nanos" -> (LongSupplier) () -> shared.now.toEpochMilli() * 1_000_000;
             case "backupVerified" -> verifications.add(((Optional<?>) arguments[2]).isEmpty());

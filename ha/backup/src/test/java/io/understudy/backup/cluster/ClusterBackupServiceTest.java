@@ -113,8 +113,8 @@ class ClusterBackupServiceTest {
 
     private void pass(Duration time) throws RefusedException {
         shared.now = shared.now.plus(time);
-        beta.backups.tick();
-        alpha.backups.tick();
+        beta.tick();
+        alpha.tick();
     }
 
     private void awaitState(BackupTestNode node, BackupState state) {
@@ -223,13 +223,36 @@ class ClusterBackupServiceTest {
     }
 
     @Test
+    void aFirstDrillThatFellIntoADowntimeFollowsTheMissedBackupOnce() throws Exception {
+        alpha.backups.changeSchedule(change("02:30", null, 3, PASSPHRASE), "ann");
+        pass(Duration.ofHours(2));
+        awaitState(beta, BackupState.OK);
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                alpha.peering
+                                        .backupState()
+                                        .current()
+                                        .equals(beta.peering.backupState().current()));
+        alpha.close();
+        shared.now = shared.now.plus(Duration.ofDays(2));
+        alpha = new BackupTestNode(LoopbackNode.ALPHA, directory, shared);
+        for (int i = 0; i < 4; i++) {
+            pass(Duration.ofMinutes(2));
+        }
+        assertEquals(
+                1, alpha.events.stream().filter(event -> event.contains("CLUSTER_DRILL")).count());
+        assertEquals(1, Collections.frequency(alpha.events, "INFO CLUSTER_BACKUP_DONE"));
+    }
+
+    @Test
     void theOtherNodeTakesTheScheduleOverAndSaysWhatIsMissing() throws Exception {
         schedule("cluster-backups", 7);
         await().atMost(LIMIT).until(() -> beta.backups.schedule().passphraseSet());
         alpha.close();
         shared.peerHeard = false;
         shared.now = shared.now.plus(Duration.ofHours(2));
-        beta.backups.tick();
+        beta.tick();
         List<String> warnings = beta.backups.status(Locale.ROOT).lastSuccess().warnings();
         assertTrue(warnings.get(0).contains("alpha, which did not answer"), warnings.toString());
         assertEquals(List.of("alpha"), beta.backups.archives().unreachable());
@@ -484,7 +507,7 @@ class ClusterBackupServiceTest {
         await().atMost(LIMIT)
                 .until(
                         () -> {
-                            alpha.backups.tick();
+                            alpha.tick();
                             BackupRun last = beta.backups.status(Locale.ROOT).lastSuccess();
                             return last != null && last.archive().equals(restored);
                         });

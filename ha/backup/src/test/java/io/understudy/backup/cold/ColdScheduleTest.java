@@ -1,5 +1,6 @@
 package io.understudy.backup.cold;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.backup.testing.LoopbackNode;
@@ -11,13 +12,16 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.group.QuorumLoss;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.timing.Timers;
+import io.understudy.node.task.ScheduledTask;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,14 +71,40 @@ class ColdScheduleTest {
             node.groups = List.of(group(CopyPlan.Mode.SINGLE, "off", 7, SETTINGS));
             node.wall = Clock.fixed(change.minusSeconds(60), ZoneOffset.UTC);
             try (ColdComponents parts = ColdComponents.open(node, new TestJobs().on(task -> {}))) {
+                node.tasks().register(parts.schedule()::tasks);
                 parts.schedule().look();
+                node.tasks().tick();
                 node.wall = Clock.fixed(change, ZoneOffset.UTC);
                 node.groups = List.of(group(CopyPlan.Mode.SINGLE, "03:00", 7, SETTINGS));
-                parts.schedule().configured();
+
                 node.wall = Clock.fixed(change.plusSeconds(45), ZoneOffset.UTC);
-                parts.schedule().look();
+                node.tasks().tick();
                 assertEquals(1, parts.scheduler().runs().of(IMC).size());
             }
+        }
+    }
+
+    @Test
+    void thePreflightRunsFiveMinutesAfterEachTakeoverAndThenDaily() throws Exception {
+        try (LoopbackNode node =
+                        new LoopbackNode(LoopbackNode.ALPHA, LoopbackNode.freePort(), data);
+                ColdComponents parts = ColdComponents.open(node, new TestJobs().on(task -> {}))) {
+            List<InstanceConfiguration> instances =
+                    group(CopyPlan.Mode.SINGLE, "off", 7, SETTINGS).instances();
+            Supplier<List<ScheduledTask>> tasks = () -> parts.comparisons().tasks(instances);
+            Supplier<Duration> wait = () -> tasks.get().get(0).timing().extraIn().orElseThrow();
+            for (int takeover = 0; takeover < 2; takeover++) {
+                node.active = Optional.of(LoopbackNode.BETA);
+                assertEquals(List.of(), tasks.get());
+                node.active = Optional.of(LoopbackNode.ALPHA);
+                assertEquals(Duration.ofMinutes(5), wait.get());
+                node.skipped = node.skipped.plusMinutes(5);
+                assertEquals(Duration.ZERO, wait.get());
+            }
+            tasks.get().get(0).starter().start(ZonedDateTime.now(node.wall), Duration.ZERO);
+            assertEquals(23, wait.get().toHours());
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> tasks.get().get(0).last().isPresent());
         }
     }
 

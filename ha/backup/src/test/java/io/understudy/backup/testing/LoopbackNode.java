@@ -24,6 +24,7 @@ import io.understudy.node.access.StandbyComparison;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
@@ -69,6 +70,9 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     /** By {@code instance/database}. */
     public final Map<String, BaseBackups> keepers = new ConcurrentHashMap<>();
 
+    public volatile Duration skipped = Duration.ZERO;
+
+    private final TaskScheduler tasks = new TaskScheduler("test", () -> wall.instant(), nanos());
     private final NodeConfiguration node;
     private final Path data;
     private final PeerServer server;
@@ -197,6 +201,11 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     @Override
     public Map<NodeName, Boolean> others() {
         throw new UnsupportedOperationException("copies ask their peer by its name");
+    }
+
+    @Override
+    public TaskScheduler tasks() {
+        return tasks;
     }
 
     @Override
@@ -336,7 +345,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
 
     @Override
     public LongSupplier nanos() {
-        return System::nanoTime;
+        return () -> System.nanoTime() + skipped.toNanos();
     }
 
     @Override

@@ -43,12 +43,18 @@ public record Due(boolean now, Optional<ZonedDateTime> next, Optional<ZonedDateT
             Instant since,
             boolean makeUp,
             ZonedDateTime now) {
-        Instant latest = now.toInstant().plus(AHEAD);
-        Instant covered = begun.filter(b -> !b.isAfter(latest)).orElse(since.minusNanos(1));
+
+        Instant covered =
+                begun.filter(b -> isCredible(b, now.toInstant())).orElse(since.minusNanos(1));
         Optional<ZonedDateTime> open =
                 schedule.last(now).filter(time -> time.toInstant().isAfter(covered));
         Optional<ZonedDateTime> missed = open.filter(time -> time.plus(ON_TIME).isBefore(now));
         boolean run = open.isPresent() && (missed.isEmpty() || makeUp);
         return new Due(run, schedule.next(now), missed);
+    }
+
+    /** Returns false for a stored time that only a wrong clock can have written. */
+    public static boolean isCredible(Instant stored, Instant now) {
+        return !stored.isAfter(now.plus(AHEAD));
     }
 }

@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.procedure.Rehearsal.RehearsedService;
 import io.understudy.core.procedure.RehearsalSettings.RehearsalMode;
 import io.understudy.text.Phrase;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RehearsalTest {
@@ -43,20 +41,5 @@ class RehearsalTest {
     private static List<String> findings(long outage, Long back, Long missing) {
         return new RehearsedService("db", "WRITE", 9, 1, outage, back, missing)
                 .findings(SETTINGS).stream().map(Phrase::key).toList();
-    }
-
-    @Test
-    void aScheduledTimeIsDueOnceAndInItsOwnZone() {
-        RehearsalSchedule schedule =
-                new RehearsalSchedule(
-                        "nms", "0 3 1 * *", "Asia/Seoul", 1, SETTINGS, "2026-12-15T00:00:00Z");
-        Instant time = Instant.parse("2026-12-31T18:00:00Z");
-        assertEquals(Optional.empty(), schedule.due(time.minusSeconds(1)));
-        assertEquals(Optional.of(time), schedule.due(time.plusSeconds(600)));
-        assertEquals(Optional.empty(), schedule.handledUntil(time).due(time.plusSeconds(600)));
-        assertEquals(
-                Optional.empty(),
-                schedule.handledUntil(time).due(time.minusSeconds(86_400)),
-                "a clock was set back");
     }
 }

@@ -13,6 +13,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.EventView;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.text.Phrase;
 import java.nio.file.Path;
@@ -83,6 +84,9 @@ public interface NodeAccess {
 
     /** Returns where health checks are registered. */
     AlarmChecks checks();
+
+    /** Returns where scheduled tasks are registered. */
+    TaskScheduler tasks();
 
     /** Returns the other nodes, witnesses left out, and whether each is heard. */
     Map<NodeName, Boolean> others();

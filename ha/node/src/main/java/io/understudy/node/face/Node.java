@@ -1,6 +1,7 @@
 package io.understudy.node.face;
 
 import io.understudy.core.metric.Sample;
+import io.understudy.core.view.TasksView;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
  * @param publishing how clients in other subnets are directed to an instance
  * @param upgrades rolling upgrades
  * @param rehearsals failover rehearsals
+ * @param tasks the scheduled tasks; waits a few seconds for each node
  */
 public record Node(
         Status status,
@@ -52,7 +54,8 @@ public record Node(
         Splits splits,
         Publishing publishing,
         Upgrades upgrades,
-        Rehearsals rehearsals) {
+        Rehearsals rehearsals,
+        Supplier<TasksView> tasks) {
 
     /** Returns what is measured of this node now. */
     public List<Sample> samples() {

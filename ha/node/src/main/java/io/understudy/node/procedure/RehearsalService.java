@@ -202,7 +202,7 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
         return schedule;
     }
 
-    /** Runs, ends and schedules rehearsals. For one thread at a time. */
+    /** Runs and ends rehearsals. For one thread at a time. */
     public void tick() {
         State state = context.repository().read();
         try {
@@ -211,12 +211,7 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
             } else {
                 runnerSeenAt = context.millis();
             }
-            for (RehearsalSchedule schedule : state.schedules()) {
-                Optional<Instant> due = schedule.due(context.wall().instant());
-                if (due.isPresent()) {
-                    startOrSkip(schedule, due.get());
-                }
-            }
+
         } catch (RefusedException noMajority) {
             LOG.log(System.Logger.Level.DEBUG, "a rehearsal waits for a majority", noMajority);
         }
@@ -296,7 +291,7 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
     }
 
     /** An unhealthy pair has until the end of the window to recover. */
-    private void startOrSkip(RehearsalSchedule schedule, Instant due) throws RefusedException {
+    void startOrSkip(RehearsalSchedule schedule, Instant due) throws RefusedException {
         boolean late = context.wall().instant().isAfter(due.plusMillis(schedule.windowMillis()));
         Rehearsal next;
         try {
@@ -306,7 +301,7 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
             }
         } catch (RefusedException e) {
             if (!late) {
-                return;
+                throw e;
             }
             next = skipped(schedule, e.message());
         }
@@ -323,6 +318,9 @@ public final class RehearsalService implements Rehearsals, AutoCloseable {
                                                                         schedule.handledUntil(due)))
                                                         .with(added)
                                                 : state);
+        if (stored.schedules().contains(schedule)) {
+            throw refusal(stored.busy().orElse(Phrase.of("procedure.changed")));
+        }
         if (late && stored.find(added.id()).isPresent()) {
             announce(
                     added,

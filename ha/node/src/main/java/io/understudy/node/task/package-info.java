@@ -1,0 +1,2 @@
+/** Starts scheduled tasks, and reports those that are late. */
+package io.understudy.node.task;
