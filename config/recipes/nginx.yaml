@@ -1,5 +1,5 @@
 # nginx with its configuration and its web root; see docs/operate/file-replication.md.
-# Change the names and the address, then: understudy apply -f nginx.yaml
+# Change the names and the address, then: understudy config apply -f nginx.yaml
 group: campus
 nodes: [alpha, beta]
 instances:

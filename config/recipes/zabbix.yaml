@@ -1,5 +1,5 @@
 # The Zabbix server with the host's MariaDB; see docs/operate/adopt-database.md.
-# Change the names and the address, then: understudy apply -f zabbix.yaml
+# Change the names and the address, then: understudy config apply -f zabbix.yaml
 group: campus
 nodes: [alpha, beta]
 instances:

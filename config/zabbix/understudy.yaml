@@ -19,7 +19,7 @@ zabbix_export:
           description: 'The address of the console without a final slash, such as https://10.77.0.100:8443'
         - macro: '{$UNDERSTUDY.TOKEN}'
           type: SECRET_TEXT
-          description: 'An API token. To create one, run on a node: understudy people token add zabbix viewer'
+          description: 'An API token. To create one, run on a node: understudy access tokens add zabbix viewer'
         - macro: '{$UNDERSTUDY.INTERVAL}'
           value: 30s
           description: How often the alarm list is read.

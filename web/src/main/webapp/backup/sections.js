@@ -98,7 +98,7 @@ export function restoreCard(offSite, file = "FILE") {
   /** @type {(label: string, line: string) => unknown} */
   const command = (label, line) => [h("p", {}, t(label)), commandBlock(line)];
   const source = offSite ? `'${offSite.replaceAll("'", "'\\''")}' --rclone-config rclone.conf` : file;
-  const restore = `understudy cluster-backup restore ${source} --passphrase-file passphrase.txt`;
+  const restore = `understudy backup restore-cluster ${source} --passphrase-file passphrase.txt`;
   return h("section", { class: "card restore", "data-key": "restore", "aria-label": t("clusterbackup.restore") },
     h("h2", {}, t("clusterbackup.restore")),
     command("clusterbackup.restore-first", restore),

@@ -57,7 +57,7 @@ function trust() {
     h("p", {}, t("certificates.trust-why")),
     h("p", { class: "actions" }, h("a", { class: "button", href: "authority", download: FILE }, t("certificates.download")),
       h("a", { class: "button", href: "authority?form=der", download: FILE }, t("certificates.download-der"))),
-    authority && [h("p", {}, t("certificates.compare"), " ", inlineCommand("understudy authority")), h("p", {}, h("code", { class: "print" }, authority))],
+    authority && [h("p", {}, t("certificates.compare"), " ", inlineCommand("understudy access ca")), h("p", {}, h("code", { class: "print" }, authority))],
     SYSTEMS.map(([system, command, why]) => h("details", { "data-key": system }, h("summary", {}, system),
       command && commandBlock(command), why && h("p", {}, t(why)))));
 }

@@ -17,7 +17,7 @@ const SECTIONS = {
   "audit": "operate/accounts.html#audit-log",
   "availability": "operate/monitoring.html#availability-report",
   "certificates": "install/https.html#https",
-  "cluster-backup": "operate/cluster-backup.html#cluster-backup",
+  "cluster-backup": "operate/backup.html#back-up",
   "clusters": "operate/console.html#several-clusters",
   "configuration": "operate/groups.html#apply-a-group-file",
   "copies": "operate/cold-standby.html#daily-operation",

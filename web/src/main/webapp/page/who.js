@@ -45,7 +45,7 @@ function shown() {
   $("who-title").textContent = t(way === "first" ? "who.first" : "token.title");
   $("who-where").replaceChildren(...(where?.cluster ? [fact("nav.cluster", where.cluster), fact("nav.node", where.node)] : []));
   $("who-help").hidden = way === "first";
-  $("who-help").replaceChildren(h("h2", {}, t("nav.first-account")), h("p", {}, t("nav.first-account-how")), commandBlock("understudy people link"));
+  $("who-help").replaceChildren(h("h2", {}, t("nav.first-account")), h("p", {}, t("nav.first-account-how")), commandBlock("understudy access users link"));
   $("who-why").textContent = t({ name: "who.why", first: "who.first-why", token: "token.why" }[way]);
   $("who-name").hidden = !named;
   $("who-password").hidden = !named;

@@ -72,7 +72,7 @@ components:
   schemas:
     DecisionsOfNode:
       properties:
-        lines: { description: "Records in the format that `understudy replay` reads" }
+        lines: { description: "Records in the format that `understudy instance replay` reads" }
     FormView:
       properties:
         tree: { description: "The submitted YAML as JSON, valid or not" }

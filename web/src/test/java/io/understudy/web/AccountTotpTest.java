@@ -167,7 +167,7 @@ class AccountTotpTest {
         roster.majority = false;
         HttpResponse<String> refused = signIn(code());
         RestTest.problem(503, ErrorCode.NO_MAJORITY, refused);
-        assertTrue(refused.body().contains("understudy people link"), refused.body());
+        assertTrue(refused.body().contains("understudy access users link"), refused.body());
         String url = ok(server.post("/people/links", "{}")).get("url").asText();
         ok(send("POST", "/session/link", Map.of("code", url.substring(url.indexOf('=') + 1))));
         ok(send("GET", "/people/accounts", Map.of()));

@@ -66,7 +66,7 @@ class AlarmCommandsTest {
 
         String status = command.run("status");
         assertContains(
-                status, "Alerts to duty cannot be delivered.", "understudy notices test duty");
+                status, "Alerts to duty cannot be delivered.", "understudy alerts test duty");
         assertFalse(status.contains("No action"), status);
     }
 

@@ -219,7 +219,7 @@ class ConsolePagesTest {
                                 .replace("\"advice.normal\"", next));
         user.visit("index.html");
         user.sees(".banner pre", "3 lines");
-        user.sees(".banner .command", "understudy log nms desk --node alpha");
+        user.sees(".banner .command", "understudy service log nms desk --node alpha");
         assertEquals(0, user.count(".trouble"));
         browser.look("crash-loop");
         server.node.failure = new IllegalStateException("of this test");
@@ -257,15 +257,22 @@ class ConsolePagesTest {
     @Test
     void commandsAreFoundInSentencesOfEachLanguage() {
         visit("index.html");
-        assertCommands("Roll back: understudy apply --previous", "understudy apply --previous");
-        assertCommands("Check it, and run understudy status on beta.", "understudy status");
-        assertCommands("Run understudy split show 7. Then wait.", "understudy split show 7");
-        assertCommands("Run understudy release first", "understudy release first");
         assertCommands(
-                "Undo it (understudy apply --previous) or run: systemctl start understudy-node",
-                "understudy apply --previous",
+                "Roll back: understudy config apply --previous",
+                "understudy config apply --previous");
+        assertCommands("Check it, and run understudy status on beta.", "understudy status");
+        assertCommands(
+                "Run understudy instance split show 7. Then wait.",
+                "understudy instance split show 7");
+        assertCommands(
+                "Run understudy instance maintenance off first",
+                "understudy instance maintenance off first");
+        assertCommands(
+                "Undo it (understudy config apply --previous) or run: systemctl start understudy-node",
+                "understudy config apply --previous",
                 "systemctl start understudy-node");
-        assertCommands("请运行 understudy log nms db-1，然后重试。", "understudy log nms db-1");
+        assertCommands(
+                "请运行 understudy service log nms db-1，然后重试。", "understudy service log nms db-1");
         assertCommands("「understudy backup status nms」で確認", "understudy backup status nms");
         assertCommands("Start Understudy on beta as the user understudy owns it.");
     }
@@ -304,7 +311,7 @@ class ConsolePagesTest {
         String copied = browser.value("window.copied").asText();
         assertTrue(
                 copied.matches(
-                        "understudy cluster-backup restore \\S+ --passphrase-file passphrase.txt"),
+                        "understudy backup restore-cluster \\S+ --passphrase-file passphrase.txt"),
                 copied);
         assertEquals(
                 List.of(),
@@ -327,7 +334,7 @@ class ConsolePagesTest {
                         """
                         import("/page/command.js").then(({ withCommands }) => {
                           const line = document.body.appendChild(document.createElement("p"));
-                          line.append(...withCommands("编写组文件并应用：understudy apply -f FILE"));
+                          line.append(...withCommands("编写组文件并应用：understudy config apply -f FILE"));
                           return Array.from({ length: 300 }, (_, step) => 120 + step).filter((width) => {
                             line.style.width = `${width}px`;
                             return line.scrollWidth > line.clientWidth + 1;

@@ -113,7 +113,7 @@ class SignInPageTest {
         assertEquals("Sign in to Understudy", text("#who-title"));
         browser.until("document.querySelector('#who-where dd')");
         assertEquals("Cluster campus Node alpha", text("#who-where").replaceAll("\\s+", " "));
-        assertEquals("understudy people link", text("#who-help .command"));
+        assertEquals("understudy access users link", text("#who-help .command"));
         enter("user", "li.wei");
         enter("password", "wrong and wrong again");
         browser.press(Browser.Key.ENTER);

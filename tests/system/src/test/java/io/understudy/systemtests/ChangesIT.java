@@ -146,7 +146,9 @@ class ChangesIT {
 
         done(cluster, "enable", "devices", "--instance", Layout.INSTANCE, "--yes");
         String enabled = done(cluster, "config", "show");
-        assertSays("understudy disable devices", done(cluster, "apply", "-f", older.toString()));
+        assertSays(
+                "understudy service disable devices",
+                done(cluster, "apply", "-f", older.toString()));
         assertEquals(enabled, done(cluster, "config", "show"));
 
         Path sound = sound(cluster, "before");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code understudy enable} under faults, on a cluster without a group. */
+/** {@code understudy service enable} under faults, on a cluster without a group. */
 @Tag("system")
 @Tag("slow")
 @Order(103)

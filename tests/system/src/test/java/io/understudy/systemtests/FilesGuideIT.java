@@ -42,7 +42,7 @@ class FilesGuideIT {
                 "operate/file-replication.md",
                 "Example: nginx",
                 (host, lines) -> {
-                    if (lines.contains("files sync")) {
+                    if (lines.contains("sync-files")) {
                         pair.awaitReady("web");
                     }
                     hosts.type(host, lines);

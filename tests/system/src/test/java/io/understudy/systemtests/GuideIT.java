@@ -99,8 +99,8 @@ class GuideIT {
         String added =
                 hosts.type(
                         Layout.ALPHA,
-                        "echo '%s' | understudy people add ann operator\n".formatted(PASSWORD)
-                                + "understudy people token add robot viewer");
+                        "echo '%s' | understudy access users add ann operator\n".formatted(PASSWORD)
+                                + "understudy access tokens add robot viewer");
         token = added.substring(added.lastIndexOf('\n') + 1).strip();
         hosts.type(
                 BareHosts.CLIENT,
@@ -166,7 +166,7 @@ class GuideIT {
             waiting.join();
             hosts.typeAtHome(host, lines);
         }
-        if (lines.contains("understudy apply ")) {
+        if (lines.contains("understudy config apply ")) {
             awaitReady();
         }
     }

@@ -63,7 +63,7 @@ class HostProceduresGuideIT {
                 changeTheAddressOfBeta(load);
                 tearDown(load);
             }
-            hosts.type(ALPHA, "understudy disable radius --yes");
+            hosts.type(ALPHA, "understudy service disable radius --yes");
             pair.awaitOutput(ALPHA, STATUS, "The service radius is disabled");
         }
     }
@@ -121,7 +121,7 @@ class HostProceduresGuideIT {
         pair.follow(PAGE, "Tear down a pair", this::type);
         pair.awaitOutput(ALPHA, STATUS, "radius is active on alpha \\(standalone\\)");
         String status = hosts.type(ALPHA, STATUS);
-        assertTrue(status.contains("understudy invite beta --recover"), status);
+        assertTrue(status.contains("understudy cluster invite beta --recover"), status);
         assertFalse(status.contains("systemctl start") || status.contains("is back"), status);
         pair.awaitOutput(BETA, STATUS, "understudy setup");
         load.assertNothingLost();
@@ -129,7 +129,7 @@ class HostProceduresGuideIT {
 
     private void type(String host, String block) {
         for (String line : block.lines().toList()) {
-            if (line.startsWith("understudy invite ")) {
+            if (line.startsWith("understudy cluster invite ")) {
                 invitation = hosts.beginSetup(host, line);
             } else if (line.startsWith("understudy join ")) {
                 String join =

@@ -46,7 +46,7 @@ class HostSnapshotIT {
 
     private void newerDataThatReturnsLateIsKeptAsASplit() throws IOException {
         Path snapshot = snapshotAlpha("second");
-        hosts.type(ALPHA, "echo 'his password' | understudy aaa users add latecomer");
+        hosts.type(ALPHA, "echo 'his password' | understudy radius users add latecomer");
         setBack(snapshot);
         hosts.server(ALPHA).powerOn();
         site.pair()
@@ -61,7 +61,7 @@ class HostSnapshotIT {
         site.pair()
                 .awaitOutput(
                         ALPHA,
-                        "$(understudy alarms | grep -om1 'understudy split show [0-9-]*')",
+                        "$(understudy alarms | grep -om1 'understudy instance split show [0-9-]*')",
                         "latecomer");
     }
 

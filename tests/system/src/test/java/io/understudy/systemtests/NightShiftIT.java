@@ -213,7 +213,7 @@ class NightShiftIT {
                 """
                 play is active on alpha without a standby: beta is unreachable, so new data has only one copy. If witness also fails, play stops.
                 Understudy is not running on beta.
-                replace it (understudy invite beta --recover). Otherwise start Understudy on beta (…): systemctl start understudy-node
+                replace it (understudy cluster invite beta --recover). Otherwise start Understudy on beta (…): systemctl start understudy-node
                 """,
                 """
                 play 正在 alpha 上运行，但没有备用节点：beta 不可达，新数据只有一份。如果 witness 也发生故障，play 就会中断。
@@ -357,12 +357,12 @@ class NightShiftIT {
                         "service-unsteady",
                         """
                         play keeps failing: its service fee-desk has failed … times.
-                        Service fee-desk on alpha exited with status 3. See its log: understudy log play fee-desk
+                        Service fee-desk on alpha exited with status 3. See its log: understudy service log play fee-desk
                         li.wei changed the configuration … s ago (services[…]). If that is the cause, roll back: understudy config rollback …
                         """,
                         """
                         play 反复发生故障：其服务 fee-desk 已发生 … 次故障。
-                        alpha 上的服务 fee-desk 以状态 3 退出。请查看其日志：understudy log play fee-desk
+                        alpha 上的服务 fee-desk 以状态 3 退出。请查看其日志：understudy service log play fee-desk
                         li.wei 在此前 … 秒更改了配置（services[…]）。如果原因在此，请回滚：understudy config rollback …
                         """);
         String log =
@@ -410,12 +410,12 @@ class NightShiftIT {
                         "failed-mode",
                         """
                         play is DOWN: it failed, and no other node can take over.
-                        Service ticket-desk on … exited with status 1. See its log: understudy log play ticket-desk
+                        Service ticket-desk on … exited with status 1. See its log: understudy service log play ticket-desk
                         li.wei changed the configuration … s ago (services[…]). If that is the cause, roll back: understudy config rollback …
                         """,
                         """
                         play 已中断：它发生故障，且没有其他节点能接管。
-                        … 上的服务 ticket-desk 以状态 1 退出。请查看其日志：understudy log play ticket-desk
+                        … 上的服务 ticket-desk 以状态 1 退出。请查看其日志：understudy service log play ticket-desk
                         li.wei 在此前 … 秒更改了配置（services[…]）。如果原因在此，请回滚：understudy config rollback …
                         """);
         Browser page = reader.page(cluster, Layout.BETA);

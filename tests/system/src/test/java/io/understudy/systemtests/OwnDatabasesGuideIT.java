@@ -61,7 +61,7 @@ class OwnDatabasesGuideIT {
     void postgresqlIsAdoptedSurvivesEachFaultAndIsReleased() throws Exception {
         hosts.type(
                 ALPHA,
-                "echo '{group: campus, nodes: [alpha, beta], instances: [{name: idle}]}' > empty.yaml; understudy apply -f empty.yaml");
+                "echo '{group: campus, nodes: [alpha, beta], instances: [{name: idle}]}' > empty.yaml; understudy config apply -f empty.yaml");
         for (String node : Layout.NODES) {
             pair.awaitOutput(node, "pidof postgres || echo none", "none");
         }
@@ -96,7 +96,7 @@ class OwnDatabasesGuideIT {
                 PAGE,
                 "MariaDB, with Zabbix",
                 (host, lines) -> {
-                    if (lines.contains("understudy apply")) {
+                    if (lines.contains("understudy config apply")) {
                         String refused = hosts.at(host).type(lines).output();
                         assertTrue(refused.contains("app.cache"), refused);
                         hosts.type(host, "mariadb -e 'ALTER TABLE app.cache ENGINE = InnoDB'");
@@ -108,7 +108,7 @@ class OwnDatabasesGuideIT {
         pair.switchOver("zabbix");
         send(BETA, 2, "1,2");
         pair.awaitOutput(BETA, "understudy status", "alpha can take over");
-        hosts.type(BETA, "understudy fallback zabbix --wait 90s");
+        hosts.type(BETA, "understudy failback zabbix --wait 90s");
         pair.awaitReady("zabbix");
 
         IncreasingWriter.Connector client = DebianDatabases::connectToMariaDb;

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Order(19)
 class PointInTimeIT extends AdoptedPair {
-    private static final String PAGE = "operate/point-in-time-recovery.md";
+    private static final String PAGE = "operate/restore.md";
+    private static final String BACK_UP = "operate/backup.md";
     private static final String EXAMPLE_TIME = "2027-01-05T09:41:00+08:00";
 
     private static final String GROUP =
@@ -135,7 +136,7 @@ class PointInTimeIT extends AdoptedPair {
                 refused.status() == 1
                         && refused.output().matches("(?s).*(SignatureDoesNotMatch|403).*"),
                 refused.output());
-        pair.follow(PAGE, "Set up");
+        pair.follow(BACK_UP, "Off-site target");
         pair.awaitOutput(BETA, "understudy status | grep -c 'any second'", "^4$");
     }
 
@@ -153,7 +154,8 @@ class PointInTimeIT extends AdoptedPair {
 
     private void installSqlite() throws IOException {
         String script =
-                hosts.section("operate/other-databases.md", "SQLite")
+                hosts.section("operate/cold-standby.md", "Other engines")
+                        .split("### SQLite", 2)[1]
                         .split("```sh\n", 2)[1]
                         .split("```", 2)[0];
         for (String node : Layout.NODES) {
@@ -166,7 +168,8 @@ class PointInTimeIT extends AdoptedPair {
     }
 
     private void writeKeys() throws IOException {
-        String configuration = hosts.section(PAGE, "Set up").split("```ini\n")[1].split("```")[0];
+        String configuration =
+                hosts.section(BACK_UP, "Off-site target").split("```ini\n")[1].split("```")[0];
         hosts.type(
                 ALPHA,
                 "echo 'far from the server room' > passphrase\ncat > rclone.conf <<'END'\n"
@@ -249,7 +252,7 @@ class PointInTimeIT extends AdoptedPair {
         assertEquals(
                 "300 up to 300", hosts.type(BETA, connection(bundled) + " -XAtc \"" + ROWS + '"'));
         hosts.type(ALPHA, "understudy cluster-backup discard bundled");
-        pair.follow(PAGE, "Restore drill");
+        pair.follow(BACK_UP, "Restore drill");
         pair.follow(
                 PAGE,
                 "Undo a mistake",

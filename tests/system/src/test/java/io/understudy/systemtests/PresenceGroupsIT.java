@@ -143,7 +143,7 @@ class PresenceGroupsIT {
     private void withoutHighAvailability() throws Exception {
         assertRefused("campus, branch", "users ha off");
         command("beta", "users ha off branch");
-        assertTrue(command("gamma", "status").contains("understudy users ha on branch"));
+        assertTrue(command("gamma", "status").contains("understudy chat ha on branch"));
         PartServices.await(
                 shape.node("beta"),
                 "presence",

@@ -90,7 +90,7 @@ class QuickStartGuideIT {
 
     private void restoreOnNewHosts(WriteLoad load) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        hosts.type(BETA, PASSPHRASE + "; understudy cluster-backup create" + ARCHIVE);
+        hosts.type(BETA, PASSPHRASE + "; understudy backup create" + ARCHIVE);
         load.assertNothingLost();
         Path offSite = Files.move(archive(BETA), hosts.directory().resolve("site.backup"));
 
@@ -102,7 +102,7 @@ class QuickStartGuideIT {
         Files.move(offSite, archive(ALPHA));
         CompletableFuture<Void> restore =
                 hosts.beginSetup(
-                        ALPHA, PASSPHRASE + "; understudy cluster-backup restore" + ARCHIVE);
+                        ALPHA, PASSPHRASE + "; understudy backup restore-cluster" + ARCHIVE);
         hosts.type(BETA, "understudy join " + hosts.awaitCode(ALPHA));
         restore.join();
 

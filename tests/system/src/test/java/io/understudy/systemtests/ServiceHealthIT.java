@@ -138,7 +138,8 @@ class ServiceHealthIT {
                         cluster,
                         Layout.BETA,
                         "restarted automatically. If it does not recover within a minute, see its log:"
-                                + " understudy log %s %s ".formatted(Layout.INSTANCE, name));
+                                + " understudy service log %s %s "
+                                        .formatted(Layout.INSTANCE, name));
         awaitReport(name, "ALARM", "does not respond");
         assertTrue(advice.followOn(Layout.BETA).contains("Log of " + name + " on alpha"));
         Await.until("it is ended", LIMIT, () -> ProcessHandle.of(hung).isEmpty());

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(GuidePairExtension.class)
 class ServicesGuideIT {
 
-    private static final String ENABLE = "understudy enable licences --yes --json";
+    private static final String ENABLE = "understudy service enable licences --yes --json";
 
     /** The CA is stored in the database, encrypted with the service's key. */
-    private static final String AUTHORITY = "understudy services authority licences";
+    private static final String AUTHORITY = "understudy service ca licences";
 
     @Test
     void aServiceFromAPropertiesFileKeepsItsKey(GuidePair pair) throws Exception {
@@ -33,7 +33,7 @@ class ServicesGuideIT {
                 "With a properties file",
                 (host, lines) -> {
                     hosts.type(host, lines);
-                    if (lines.contains("understudy apply ")) {
+                    if (lines.contains("understudy config apply ")) {
                         String shown = hosts.type(host, ENABLE);
                         assertTrue(shown.contains("\"changed\" : false"), shown);
                         authority.set(hosts.type(host, AUTHORITY));
@@ -49,6 +49,6 @@ class ServicesGuideIT {
                         .get("managed")
                         .asBoolean());
         assertEquals(authority.get(), hosts.type(Layout.BETA, AUTHORITY));
-        hosts.type(Layout.ALPHA, "understudy disable licences --yes");
+        hosts.type(Layout.ALPHA, "understudy service disable licences --yes");
     }
 }

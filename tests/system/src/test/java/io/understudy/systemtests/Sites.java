@@ -166,7 +166,7 @@ final class Sites implements AutoCloseable {
                 PAGE,
                 "Routed address",
                 (host, lines) -> {
-                    if (lines.contains("understudy apply")) {
+                    if (lines.contains("understudy config apply")) {
                         awaitSessions();
                     } else if (lines.contains("understudy switchover")) {
                         awaitReady(ALPHA);

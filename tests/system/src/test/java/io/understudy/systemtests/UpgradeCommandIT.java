@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code understudy upgrade} and its rollback by the manual, on two servers. */
+/** {@code understudy cluster upgrade} and its rollback by the manual, on two servers. */
 @Tag("system")
 @Tag("slow")
 @Order(16)
@@ -28,18 +28,18 @@ class UpgradeCommandIT extends UpgradeScenario {
         assertTrue(
                 running(ALPHA, "-e -o args").contains("/lib/server-7/"),
                 "the maintained app server runs");
-        assertFails("understudy upgrade plan", "install the new one on every host");
+        assertFails("understudy cluster upgrade plan", "install the new one on every host");
         List<Path> packages = later.make("1.0.1+1", Defect.NONE);
         Layout.NODES.forEach(node -> hosts.download(node, packages));
         hosts.type(BETA, "apt install -y /tmp/understudy_*.deb");
         site.bringHome();
-        assertFails("understudy upgrade plan", "beta has the package 1.0.1+1 installed");
+        assertFails("understudy cluster upgrade plan", "beta has the package 1.0.1+1 installed");
         hosts.type(ALPHA, "echo 'a long passphrase for the backup' > passphrase");
 
         BareHosts.follow(
                 hosts.section(PAGE, "Upgrade with one command"),
                 (host, lines) -> {
-                    if (lines.contains("understudy upgrade")) {
+                    if (lines.contains("understudy cluster upgrade")) {
                         site.bringHome();
                         hosts.type(
                                 host,
@@ -60,12 +60,13 @@ class UpgradeCommandIT extends UpgradeScenario {
         hosts.type(
                 ALPHA,
                 "kill -9 $(cat upgrading.pid) " + site.process(ALPHA, QuickStart.APP_SERVER));
-        assertTrue(succeed(BETA, "understudy upgrade pause").contains("is paused at step"));
+        assertTrue(succeed(BETA, "understudy cluster upgrade pause").contains("is paused at step"));
         site.pair().awaitOutput(BETA, "understudy alarms", "UPGRADE_PAUSED|is paused");
-        assertTrue(succeed(BETA, "understudy upgrade resume").contains("to 1.0.1+1 is done"));
+        assertTrue(
+                succeed(BETA, "understudy cluster upgrade resume").contains("to 1.0.1+1 is done"));
         Layout.NODES.forEach(node -> assertTrue(running(node).startsWith("1.0.1+1-"), node));
         assertEquals(ALPHA, site.awaitRedundancy());
-        assertTrue(hosts.type(BETA, "understudy cluster-backup list").contains(".backup"));
+        assertTrue(hosts.type(BETA, "understudy backup list").contains(".backup"));
 
         BareHosts.follow(hosts.section(PAGE, "Roll back"), UpgradeScenario::succeed);
         Layout.NODES.forEach(node -> assertEquals(first, running(node)));

@@ -157,7 +157,7 @@ final class WokenReader implements AutoCloseable {
     private static String command(String beginning) {
         String whole = beginning.replaceAll("\\s+", " ").strip();
         int at = whole.lastIndexOf("understudy ");
-        boolean reading = at >= 0 && whole.startsWith("understudy log", at);
+        boolean reading = at >= 0 && whole.startsWith("understudy service log", at);
         return at < 0 || reading ? "" : whole.substring(at);
     }
 

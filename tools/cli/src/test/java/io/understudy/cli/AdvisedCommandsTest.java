@@ -47,7 +47,8 @@ class AdvisedCommandsTest {
         if (command.matches(".*(\\b[A-Z]{3,}\\b.*|[.,;])")) {
             return Optional.of("it has a placeholder or punctuation");
         }
-        if (command.matches("(service|log) (?!pull ).*") && !command.contains(" --node ")) {
+        if (command.matches("service (start|stop|restart|log) .*")
+                && !command.contains(" --node ")) {
             return Optional.of("it names no node");
         }
         String[] words = command.replaceAll("\\{\\w+}", "1").split(" ");

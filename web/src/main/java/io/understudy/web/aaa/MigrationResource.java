@@ -40,7 +40,7 @@ public class MigrationResource {
     @Needs(AaaPermissions.CHANGE_DEVICES)
     @Operation(
             summary = "Import a FreeRADIUS site, all or nothing",
-            description = "The body is written by 'understudy import freeradius'.")
+            description = "The body is written by 'understudy radius import'.")
     public MigrationReport run(
             InputStream upload,
             @Parameter(description = "true for a preview") @QueryParam("dryRun") String dryRun,

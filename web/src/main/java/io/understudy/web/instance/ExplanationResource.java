@@ -64,7 +64,7 @@ public class ExplanationResource {
     @Path("decisions")
     @Needs("cluster.read")
     @Operation(
-            summary = "Get the recorded decisions of both nodes, for `understudy replay`",
+            summary = "Get the recorded decisions of both nodes, for `understudy instance replay`",
             description = "`from` and `to` are ISO 8601 times with an offset or Z.")
     @APIResponse(responseCode = "200", description = "The decisions of each node in their order")
     @APIResponse(responseCode = "400", description = "A time is missing or malformed")

@@ -222,7 +222,7 @@ public class SessionResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @OpenToAll
     @Operation(
-            summary = "Redeem a link from `understudy people link`, over HTTPS",
+            summary = "Redeem a link from `understudy access users link`, over HTTPS",
             description =
                     "Creates the first administrator, or else starts an administrator"
                             + " session of one hour.")

@@ -722,7 +722,7 @@ paths:
       - "aaa"
       operationId: "migrationRun"
       summary: "Import a FreeRADIUS site, all or nothing"
-      description: "The body is written by 'understudy import freeradius'."
+      description: "The body is written by 'understudy radius import'."
       x-permission: "aaa.devices.change"
       requestBody:
         required: true
@@ -3762,7 +3762,7 @@ paths:
       tags:
       - "instances"
       operationId: "explanationDecisions"
-      summary: "Get the recorded decisions of both nodes, for `understudy replay`"
+      summary: "Get the recorded decisions of both nodes, for `understudy instance replay`"
       description: "`from` and `to` are ISO 8601 times with an offset or Z."
       x-permission: "cluster.read"
       parameters:
@@ -7257,7 +7257,7 @@ paths:
       tags:
       - "session"
       operationId: "sessionFollow"
-      summary: "Redeem a link from `understudy people link`, over HTTPS"
+      summary: "Redeem a link from `understudy access users link`, over HTTPS"
       description: "Creates the first administrator, or else starts an administrator session of one hour."
       security: []
       requestBody:
@@ -10714,7 +10714,7 @@ components:
           items:
             type: "object"
             additionalProperties: {}
-          description: "Records in the format that `understudy replay` reads"
+          description: "Records in the format that `understudy instance replay` reads"
       required:
       - "answered"
       - "complete"

@@ -158,7 +158,7 @@ class OneWordTest {
                 "Start a fallback. | [failback]",
                 "See the recommended settings. | []",
                 "Set fallback: manual in cluster.voters. | []",
-                "Run understudy people link on {voters}. | []"
+                "Run understudy access users link on {voters}. | []"
             })
     void termsAreFoundInProseButNotInIdentifiers(String text, String replacements) {
         assertEquals(replacements, englishReplacements(text).toString());

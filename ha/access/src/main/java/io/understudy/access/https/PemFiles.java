@@ -47,7 +47,7 @@ record PemFiles(List<X509Certificate> certificates, List<Key> keys) {
             if (!add(file, text, certificates, keys)) {
                 throw new IOException(
                         ("%1$s has no line -----BEGIN ...-----: save it as PEM; for a .p12 or .pfx:"
-                                        + " understudy certificates install FILE, or openssl pkcs12 -nodes -in FILE -out %1$s.pem")
+                                        + " understudy access certificates install FILE, or openssl pkcs12 -nodes -in FILE -out %1$s.pem")
                                 .formatted(file));
             }
         }
@@ -83,7 +83,7 @@ record PemFiles(List<X509Certificate> certificates, List<Key> keys) {
         String kind = block.label();
         if (block.isEncrypted()) {
             throw new IOException(
-                    "the key in %1$s has a password, which cannot be entered at startup: install it with understudy certificates install, or run openssl pkey -in %2$s -out %2$s.open, and remove the old one"
+                    "the key in %1$s has a password, which cannot be entered at startup: install it with understudy access certificates install, or run openssl pkey -in %2$s -out %2$s.open, and remove the old one"
                             .formatted(file, ShellWord.of(file)));
         }
         byte[] encoded;

@@ -16,7 +16,7 @@ import javax.crypto.spec.PBEKeySpec;
 
 /**
  * The plain header of an archive and the key that it yields with the passphrase. Deriving the key
- * takes up to a few seconds. The layout is described in docs/operate/cluster-backup.md.
+ * takes up to a few seconds. The layout is described in docs/reference/archive-format.md.
  */
 public final class ArchiveKey {
 

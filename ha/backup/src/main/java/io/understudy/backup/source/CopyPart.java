@@ -4,7 +4,7 @@ import io.understudy.cluster.configuration.ReplicatedConfiguration;
 
 /** The files of a copy, in the order of its dump: no other is ever made from one. */
 enum CopyPart {
-    /** The group files in force, as {@code understudy apply -f} takes them. */
+    /** The group files in force, as {@code understudy config apply -f} takes them. */
     CONFIGURATION("configuration.yaml", ReplicatedConfiguration.MAXIMUM_BYTES),
     /** The events that the node kept, one JSON object in each line, oldest first. */
     EVENTS("events.jsonl", Long.MAX_VALUE),

@@ -36,8 +36,8 @@ import java.util.zip.ZipOutputStream;
  * replicates both by itself; to put an old configuration in their place on one node would set it
  * against the others. What is restored is kept for people, in {@code copies/own/NAME} of the data
  * directory: after everything else is lost, or after a change that was wrong, an operator looks at
- * {@code configuration.yaml} there and puts it in force with {@code understudy apply -f}. Events
- * are in {@code events.jsonl}, where and when the copy was made in {@code origin.json}.
+ * {@code configuration.yaml} there and puts it in force with {@code understudy config apply -f}.
+ * Events are in {@code events.jsonl}, where and when the copy was made in {@code origin.json}.
  *
  * <p>{@code NAME_incoming}, {@code NAME_previous} and {@code NAME_drill} lie beside it, as with
  * other engines. Host, port, user and password are not used. Rows are those of {@code groups} and

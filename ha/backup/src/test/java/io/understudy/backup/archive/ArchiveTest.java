@@ -83,7 +83,7 @@ class ArchiveTest {
     }
 
     /**
-     * Follows docs/operate/cluster-backup.md with the JDK and zstd alone, so the format cannot
+     * Follows docs/reference/archive-format.md with the JDK and zstd alone, so the format cannot
      * drift from it.
      */
     @Test

@@ -438,7 +438,7 @@ public final class RegisterVoter implements AutoCloseable {
         private String sentence() {
             String damage =
                     "What this member kept of %s is damaged and was set aside as %s: it does not"
-                            + " vote on it. When all other members are up, run on this node: understudy readmit INSTANCE";
+                            + " vote on it. When all other members are up, run on this node: understudy node repair-vote INSTANCE";
             return damage.formatted(name, file.damagedMark());
         }
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 /** The conditions of the headlines that follow from what an administrator has done to a host. */
 final class HostSituations {
 
-    /** {@code understudy enable} names the database after the service. */
+    /** {@code understudy service enable} names the database after the service. */
     private static final Set<String> BUILT_IN = Set.of("radius", "devices", "licences", "presence");
 
     private HostSituations() {}

@@ -71,7 +71,8 @@ class HostSituationsTest {
                         .explain(Map.of(), part("alpha", "ACTIVE"));
 
         assertEquals("stand-alone", view.headline().situation());
-        assertTrue(view.headline().next().text().endsWith("understudy invite beta --recover"));
+        assertTrue(
+                view.headline().next().text().endsWith("understudy cluster invite beta --recover"));
         assertEquals(
                 List.of("casting.peer-removed"),
                 view.facts().stream()
@@ -86,7 +87,7 @@ class HostSituationsTest {
 
         assertEquals("not-redundant", headline.situation());
         assertEquals("witness was removed by an operator.", headline.why().text());
-        assertTrue(headline.next().text().endsWith("understudy invite witness --recover"));
+        assertTrue(headline.next().text().endsWith("understudy cluster invite witness --recover"));
     }
 
     @Test

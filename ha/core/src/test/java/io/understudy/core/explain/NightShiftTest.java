@@ -111,12 +111,12 @@ class NightShiftTest {
                 seen.headline(NO_AGES, part(alphaServes()), part(standby())),
                 """
                 nms keeps failing: its service ticket-desk has failed 4 times.
-                Service ticket-desk on alpha exited with status 3. See its log: understudy log nms ticket-desk --node alpha
+                Service ticket-desk on alpha exited with status 3. See its log: understudy service log nms ticket-desk --node alpha
                 li.wei changed the configuration 80 s ago (services[ticket-desk]). If that is the cause, roll back: understudy config rollback 4.4
                 """,
                 """
                 nms 反复发生故障：其服务 ticket-desk 已发生 4 次故障。
-                alpha 上的服务 ticket-desk 以状态 3 退出。请查看其日志：understudy log nms ticket-desk --node alpha
+                alpha 上的服务 ticket-desk 以状态 3 退出。请查看其日志：understudy service log nms ticket-desk --node alpha
                 li.wei 在此前 80 秒更改了配置（services[ticket-desk]）。如果原因在此，请回滚：understudy config rollback 4.4
                 """);
     }
@@ -150,12 +150,12 @@ class NightShiftTest {
                 """
                 nms is active on alpha without a standby: beta is unreachable, so new data has only one copy. If witness also fails, nms stops.
                 Understudy is not running on beta.
-                If its host is lost for good, replace it (understudy invite beta --recover). Otherwise start Understudy on beta (127.0.0.1): systemctl start understudy-node
+                If its host is lost for good, replace it (understudy cluster invite beta --recover). Otherwise start Understudy on beta (127.0.0.1): systemctl start understudy-node
                 """,
                 """
                 nms 正在 alpha 上运行，但没有备用节点：beta 不可达，新数据只有一份。如果 witness 也发生故障，nms 就会中断。
                 beta 上的 Understudy 未运行。
-                若主机已永久丢失，请替换它（understudy invite beta --recover）。否则请在 beta (127.0.0.1) 上启动 Understudy：systemctl start understudy-node
+                若主机已永久丢失，请替换它（understudy cluster invite beta --recover）。否则请在 beta (127.0.0.1) 上启动 Understudy：systemctl start understudy-node
                 """);
     }
 
@@ -305,12 +305,12 @@ class NightShiftTest {
                 seen.headline(NO_AGES, part(alpha), triedInVain("beta")),
                 """
                 nms is DOWN: it failed, and no other node can take over.
-                Service web on alpha exited with status 127. See its log: understudy log nms web --node alpha
+                Service web on alpha exited with status 127. See its log: understudy service log nms web --node alpha
                 li.wei changed the configuration 40 s ago (services[web]). If that is the cause, roll back: understudy config rollback 4.4
                 """,
                 """
                 nms 已中断：它发生故障，且没有其他节点能接管。
-                alpha 上的服务 web 以状态 127 退出。请查看其日志：understudy log nms web --node alpha
+                alpha 上的服务 web 以状态 127 退出。请查看其日志：understudy service log nms web --node alpha
                 li.wei 在此前 40 秒更改了配置（services[web]）。如果原因在此，请回滚：understudy config rollback 4.4
                 """);
     }
@@ -393,13 +393,13 @@ class NightShiftTest {
                 """
                 Service radius of nms is DOWN: it is not responding on alpha, the active node.
                 Error: %s
-                It is being restarted automatically. If it does not recover within a minute, see its log: understudy log nms radius --node alpha
+                It is being restarted automatically. If it does not recover within a minute, see its log: understudy service log nms radius --node alpha
                 """
                         .formatted(hung),
                 """
                 nms 的服务 radius 已中断：它在主用节点 alpha 上无响应。
                 错误：%s
-                它正在自动重启。若一分钟内未恢复，请查看其日志：understudy log nms radius --node alpha
+                它正在自动重启。若一分钟内未恢复，请查看其日志：understudy service log nms radius --node alpha
                 """
                         .formatted(hung.in(Locale.SIMPLIFIED_CHINESE)));
     }
@@ -512,7 +512,7 @@ class NightShiftTest {
                         .radius("alpha", "STARTING", "it is still starting");
         assertEquals(
                 "It was moved because the database failed on alpha. See its log:"
-                        + " understudy log nms database:db --node alpha",
+                        + " understudy service log nms database:db --node alpha",
                 seen.headline(Map.of("DATABASE_FAILED", 5_000L), part(alpha), part(betaServes()))
                         .why()
                         .text());

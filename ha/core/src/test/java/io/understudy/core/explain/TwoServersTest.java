@@ -201,6 +201,6 @@ class TwoServersTest {
     @Test
     void aSettledSplitStaysInTheHeadlineAfterAWitnessWasAdded() {
         Headline headline = Seen.serving("alpha").split("s7").headline(Map.of(), bothReady());
-        assertTrue(headline.next().text().endsWith("understudy split show s7"));
+        assertTrue(headline.next().text().endsWith("understudy instance split show s7"));
     }
 }

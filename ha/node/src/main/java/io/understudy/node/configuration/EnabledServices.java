@@ -29,9 +29,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Completes a group file that omits a service which {@code understudy enable} added. The service
- * and what it depends on are copied from the current configuration; only {@code disable} removes
- * it.
+ * Completes a group file that omits a service which {@code understudy service enable} added. The
+ * service and what it depends on are copied from the current configuration; only {@code disable}
+ * removes it.
  */
 final class EnabledServices {
 

@@ -70,11 +70,11 @@ final class FixedParts {
 
     private static Phrase next(
             GroupConfiguration group, InstanceConfiguration old, InstanceConfiguration changed) {
-        String unpair = "understudy unpair " + group.name();
+        String unpair = "understudy cluster unpair " + group.name();
         if (changed.alone() && old.concerns(changed.home())) {
             return Phrase.of("take-apart", unpair + " --keep " + changed.home());
         }
-        String pair = "understudy pair " + group.name() + " ";
+        String pair = "understudy cluster pair " + group.name() + " ";
         if (old.alone() && changed.concerns(old.home())) {
             return Phrase.of("make-pair", pair + changed.peerOf(old.home()));
         }

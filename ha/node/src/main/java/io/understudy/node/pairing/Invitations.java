@@ -32,8 +32,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.LongSupplier;
 
 /**
- * Lets hosts in while a person looks on in the browser, as {@code understudy invite} does beside a
- * terminal. The door is open only as long as somebody is waited for, an hour at most.
+ * Lets hosts in while a person looks on in the browser, as {@code understudy cluster invite} does
+ * beside a terminal. The door is open only as long as somebody is waited for, an hour at most.
  */
 public final class Invitations implements AutoCloseable {
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The start command of a service that {@code understudy enable} added. The group names no
+ * The start command of a service that {@code understudy service enable} added. The group names no
  * installation, so each node runs the service from the release that it runs itself.
  */
 public final class BundledCommand {

@@ -12,7 +12,7 @@ record ReportedFault(String kind, String object, String cause, Map<String, Strin
     /** The service that reported a fault. */
     record Origin(String instance, String service, String node) {
         String logCommand() {
-            return "understudy log %s %s --node %s"
+            return "understudy service log %s %s --node %s"
                     .formatted(ShellWord.of(instance), ShellWord.of(service), ShellWord.of(node));
         }
     }

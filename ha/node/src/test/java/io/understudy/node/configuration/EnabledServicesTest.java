@@ -58,7 +58,7 @@ class EnabledServicesTest {
                 List.of("~ campus.failover: automatic -> manual"),
                 differences(current, OLD + "failover: manual"));
         assertEquals(
-                List.of("understudy disable radius", "understudy disable devices"),
+                List.of("understudy service disable radius", "understudy service disable devices"),
                 keep(current, OLD).notices().stream()
                         .map(notice -> notice.text().replaceFirst(".*: ", ""))
                         .toList());

@@ -75,10 +75,10 @@ class FixedPartsTest {
         GroupConfiguration pair = group("alpha", "beta", 5432);
         GroupConfiguration alone = PairShape.unpaired(pair, NodeName.of("beta"));
         assertEquals(
-                "Unpair the nodes with: understudy unpair campus --keep beta",
+                "Unpair the nodes with: understudy cluster unpair campus --keep beta",
                 FixedParts.problems(List.of(pair), List.of(alone)).get(0).mend().toString());
         assertEquals(
-                "Pair the nodes with: understudy pair campus alpha",
+                "Pair the nodes with: understudy cluster pair campus alpha",
                 FixedParts.problems(List.of(alone), List.of(pair)).get(0).mend().toString());
         assertEquals(List.of(), fields(alone, alone));
     }

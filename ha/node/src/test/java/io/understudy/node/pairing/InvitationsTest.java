@@ -99,7 +99,9 @@ class InvitationsTest {
             RefusedException refused =
                     assertThrows(
                             RefusedException.class, () -> command.invite(OpenSeat.besides(ALPHA)));
-            assertTrue(refused.next().toString().contains("understudy invite"), refused::toString);
+            assertTrue(
+                    refused.next().toString().contains("understudy cluster invite"),
+                    refused::toString);
         }
     }
 }

@@ -57,7 +57,8 @@ class TrafficCheckTest {
                 "The RADIUS client floor-2 (10.0.0.7) is not served: it uses a different shared secret.",
                 fault.what().toString());
         assertEquals("46 of its accounting requests have failed on alpha.", fault.why().toString());
-        assertTrue(fault.next().toString().endsWith(": understudy aaa clients secret 10.0.0.0/24"));
+        assertTrue(
+                fault.next().toString().endsWith(": understudy radius clients secret 10.0.0.0/24"));
     }
 
     @Test

@@ -130,7 +130,7 @@ class SplitCopiesTest {
         String why =
                 assertThrows(DatabaseException.class, () -> follow(pair.alpha, pair.beta))
                         .getMessage();
-        assertTrue(why.contains("understudy split list"), why);
+        assertTrue(why.contains("understudy instance split list"), why);
 
         Map<String, String> files = export();
         assertEquals(

@@ -47,7 +47,9 @@ class CommandSnapshotsTest {
                 ProgramSearch.ofPath().all("sqlite3").isEmpty(),
                 "there is no sqlite3; run bin/install-test-tools");
         live = directory.resolve("app.db");
-        String manual = Files.readString(Path.of("../../docs/operate/other-databases.md"));
+        String manual =
+                Files.readString(Path.of("../../docs/operate/cold-standby.md"))
+                        .split("## Other engines", 2)[1];
         Matcher script =
                 Pattern.compile("(?s)```sh\n(#!/bin/sh\n# /usr/local/bin/sqlite-standby.*?)```")
                         .matcher(manual);

@@ -26,7 +26,7 @@ class PgBackRestTest {
     Path directory;
 
     private static String recipe(String firstLine) throws IOException {
-        String manual = Files.readString(Path.of("../../docs/operate/point-in-time-recovery.md"));
+        String manual = Files.readString(Path.of("../../docs/operate/backup.md"));
         int start = manual.indexOf(firstLine);
         return manual.substring(start, manual.indexOf("```", start));
     }

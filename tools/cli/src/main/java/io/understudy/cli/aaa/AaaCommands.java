@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa}: the parent of the RADIUS management commands, and the test login. */
+/** {@code understudy radius}: the parent of the RADIUS management commands, and the test login. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 public final class AaaCommands extends DaemonGroup {
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa attributes}: the check and reply attributes of a user or group. */
+/** {@code understudy radius attributes}: the check and reply attributes of a user or group. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class AttributeCommands extends CommandGroup {
 

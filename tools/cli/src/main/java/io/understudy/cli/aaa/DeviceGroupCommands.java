@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa device-groups}: who may log in where. */
+/** {@code understudy radius device-groups}: who may log in where. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class DeviceGroupCommands extends CommandGroup {
 

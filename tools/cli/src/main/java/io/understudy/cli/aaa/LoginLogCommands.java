@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa logins}: the authentication log, and the explanation of an entry. */
+/** {@code understudy radius logins}: the authentication log, and the explanation of an entry. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class LoginLogCommands extends CommandGroup {
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa pools}. */
+/** {@code understudy radius pools}. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class PoolCommands extends CommandGroup {
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa quotas}: the quotas and pools of users and groups, and usage. */
+/** {@code understudy radius quotas}: the quotas and pools of users and groups, and usage. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class QuotaCommands extends CommandGroup {
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa clients}: the network access servers. */
+/** {@code understudy radius clients}: the network access servers. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class RadiusClientCommands extends CommandGroup {
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa groups}. A group exists as long as it has members or rules. */
+/** {@code understudy radius groups}. A group exists as long as it has members or rules. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class RadiusGroupCommands extends CommandGroup {
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa sessions}. */
+/** {@code understudy radius sessions}. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class RadiusSessionCommands extends CommandGroup {
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa totp}. */
+/** {@code understudy radius totp}. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class RadiusTotpCommands extends CommandGroup {
     private static final String USER = "aaa.option.user";

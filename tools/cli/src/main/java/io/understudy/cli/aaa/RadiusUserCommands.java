@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa users}. */
+/** {@code understudy radius users}. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class RadiusUserCommands extends CommandGroup {
 

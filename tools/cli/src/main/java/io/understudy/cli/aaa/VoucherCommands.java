@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy aaa vouchers}. Only {@code export} prints codes. */
+/** {@code understudy radius vouchers}. Only {@code export} prints codes. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class VoucherCommands extends CommandGroup {
 

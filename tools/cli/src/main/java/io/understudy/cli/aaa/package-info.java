@@ -1,2 +1,2 @@
-/** {@code understudy aaa}: manages RADIUS users, groups, clients and sessions through REST. */
+/** {@code understudy radius}: manages RADIUS users, groups, clients and sessions through REST. */
 package io.understudy.cli.aaa;

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code understudy apply}: makes the groups as a file says, or as they were before, and shows the
- * difference first.
+ * {@code understudy config apply}: makes the groups as a file says, or as they were before, and
+ * shows the difference first.
  */
 @Command(name = "apply")
 public final class ApplyCommand extends ConfigurationChangeCommand {

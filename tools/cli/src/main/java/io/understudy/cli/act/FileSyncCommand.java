@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy files sync}: waits until the standby has every earlier change of the files. */
+/**
+ * {@code understudy instance sync-files}: waits until the standby has every earlier change of the
+ * files.
+ */
 @Command(name = "sync")
 public final class FileSyncCommand extends RemoteCommand {
 

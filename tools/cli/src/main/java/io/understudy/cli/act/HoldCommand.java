@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy hold}: maintenance of an instance, with an end. */
+/** {@code understudy instance maintenance on}: maintenance of an instance, with an end. */
 @Command(name = "hold")
 public final class HoldCommand extends RemoteCommand {
 

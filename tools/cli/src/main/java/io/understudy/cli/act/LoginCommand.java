@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code understudy login URL}: has this user trust a cluster's authority from now on, once its
- * fingerprint was compared. There is no way past the comparison.
+ * {@code understudy access trust URL}: has this user trust a cluster's authority from now on, once
+ * its fingerprint was compared. There is no way past the comparison.
  */
 @Command(name = "login")
 public final class LoginCommand implements Callable<Integer> {

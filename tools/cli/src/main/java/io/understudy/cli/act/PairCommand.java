@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy pair}: gives a group that stands alone its other node. */
+/** {@code understudy cluster pair}: gives a group that stands alone its other node. */
 @Command(name = "pair")
 public final class PairCommand extends ShapeCommand {
 

@@ -10,7 +10,10 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy readmit}: lets a node's voter vote again after a file of it was damaged. */
+/**
+ * {@code understudy node repair-vote}: lets a node's voter vote again after a file of it was
+ * damaged.
+ */
 @Command(name = "readmit")
 public final class ReadmitCommand extends RemoteCommand {
 

@@ -7,7 +7,7 @@ import io.understudy.cli.remote.RemoteCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy release}: ends the maintenance of an instance. */
+/** {@code understudy instance maintenance off}: ends the maintenance of an instance. */
 @Command(name = "release")
 public final class ReleaseCommand extends RemoteCommand {
 

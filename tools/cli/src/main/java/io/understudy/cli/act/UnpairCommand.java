@@ -5,7 +5,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy unpair}: one node keeps a group's instances and serves them alone. */
+/** {@code understudy cluster unpair}: one node keeps a group's instances and serves them alone. */
 @Command(name = "unpair")
 public final class UnpairCommand extends ShapeCommand {
 

@@ -17,7 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code understudy check}: the alarms with the output and exit codes of a Nagios plugin. */
+/**
+ * {@code understudy alarms check}: the alarms with the output and exit codes of a Nagios plugin.
+ */
 @Command(name = "check", exitCodeOnInvalidInput = 3, exitCodeOnExecutionException = 3)
 public final class CheckCommand extends RemoteCommand {
 

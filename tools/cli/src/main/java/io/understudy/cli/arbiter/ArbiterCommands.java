@@ -28,7 +28,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy arbiter check}, {@code prepare} and {@code drill}. */
+/** {@code understudy cluster arbiter check}, {@code prepare} and {@code drill}. */
 public final class ArbiterCommands {
     private ArbiterCommands() {}
 

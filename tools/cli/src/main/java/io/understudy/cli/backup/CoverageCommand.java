@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 
-/** {@code understudy cluster-backup coverage}: what protects each store. Exits with 1 on a gap. */
+/** {@code understudy backup coverage}: what protects each store. Exits with 1 on a gap. */
 @Command(name = "coverage")
 public final class CoverageCommand extends RemoteCommand {
 

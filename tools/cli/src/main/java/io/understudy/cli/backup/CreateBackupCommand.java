@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy cluster-backup create}: has a node write an archive, and moves it here. */
+/** {@code understudy backup create}: has a node write an archive, and moves it here. */
 @Command(name = "create")
 public final class CreateBackupCommand extends RemoteCommand {
 

@@ -9,7 +9,7 @@ import io.understudy.cli.remote.RestPath;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy cluster-backup discard}: stops and deletes a restored database. */
+/** {@code understudy backup discard}: stops and deletes a restored database. */
 @Command(name = "discard")
 public final class DiscardCommand extends RemoteCommand {
     @Parameters(

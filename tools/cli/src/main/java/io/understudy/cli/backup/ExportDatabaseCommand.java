@@ -22,7 +22,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy cluster-backup export}: dumps one database or directory of an archive. */
+/** {@code understudy backup export}: dumps one database or directory of an archive. */
 @Command(name = "export")
 public final class ExportDatabaseCommand extends DatabaseCommand {
 

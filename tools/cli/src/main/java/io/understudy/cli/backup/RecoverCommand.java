@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy cluster-backup recover}: restores a database beside the live one. */
+/** {@code understudy backup restore}: restores a database beside the live one. */
 @Command(name = "recover")
 public final class RecoverCommand extends RemoteCommand {
     @Parameters(

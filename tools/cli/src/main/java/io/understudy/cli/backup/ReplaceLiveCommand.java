@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code understudy cluster-backup replace-live}: puts a restored database in the place of the live
- * one.
+ * {@code understudy backup replace-live}: puts a restored database in the place of the live one.
  */
 @Command(name = "replace-live")
 public final class ReplaceLiveCommand extends RemoteCommand {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code understudy cluster-backup restore}: rebuilds the first node, and lets the others join. */
+/** {@code understudy backup restore-cluster}: rebuilds the first node, and lets the others join. */
 @Command(name = "restore")
 public final class RestoreClusterCommand implements Callable<Integer> {
 

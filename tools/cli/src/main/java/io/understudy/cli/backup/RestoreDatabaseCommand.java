@@ -9,7 +9,7 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy cluster-backup restore-database}: serves one database until Ctrl-C. */
+/** {@code understudy backup open}: serves one database until Ctrl-C. */
 @Command(name = "restore-database")
 public final class RestoreDatabaseCommand extends DatabaseCommand {
 

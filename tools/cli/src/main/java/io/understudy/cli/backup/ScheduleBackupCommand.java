@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy cluster-backup schedule}: shows or changes the schedule. */
+/** {@code understudy backup schedule}: shows or changes the schedule. */
 @Command(name = "schedule")
 public final class ScheduleBackupCommand extends RemoteCommand {
 

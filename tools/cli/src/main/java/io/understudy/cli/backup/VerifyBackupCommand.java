@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code understudy cluster-backup verify}: reads a whole archive and its log, without a node. */
+/** {@code understudy backup verify}: reads a whole archive and its log, without a node. */
 @Command(name = "verify")
 public final class VerifyBackupCommand implements Callable<Integer> {
 

@@ -1,2 +1,2 @@
-/** {@code understudy cluster-backup}: archives of the whole cluster. */
+/** {@code understudy backup}: archives of the whole cluster. */
 package io.understudy.cli.backup;

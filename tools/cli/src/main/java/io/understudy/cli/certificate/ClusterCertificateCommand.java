@@ -4,7 +4,9 @@ import io.understudy.cli.Console;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** {@code understudy certificates back} and {@code renew}: the nodes show the cluster's own. */
+/**
+ * {@code understudy access certificates back} and {@code renew}: the nodes show the cluster's own.
+ */
 @Command
 final class ClusterCertificateCommand extends ChangeCertificateCommand {
 

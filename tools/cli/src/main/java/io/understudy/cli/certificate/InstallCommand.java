@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy certificates install}: gives the nodes a certificate of one's own. */
+/** {@code understudy access certificates install}: gives the nodes a certificate of one's own. */
 @Command(name = "install")
 final class InstallCommand extends ChangeCertificateCommand {
 

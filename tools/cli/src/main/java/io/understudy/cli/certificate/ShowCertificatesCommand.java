@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
-/** {@code understudy certificates show}: what each node shows by HTTPS, and until when. */
+/** {@code understudy access certificates show}: what each node shows by HTTPS, and until when. */
 @Command(name = "show")
 final class ShowCertificatesCommand extends RemoteCommand {
 

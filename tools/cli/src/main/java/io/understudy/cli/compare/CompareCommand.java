@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code understudy aaa compare}. It is a RADIUS client of both servers and needs no node, so no
+ * {@code understudy radius compare}. It is a RADIUS client of both servers and needs no node, so no
  * password or secret passes through one, and no node can be made to contact another host.
  */
 @Command(name = "compare")

@@ -102,7 +102,7 @@ final class CopiesScreen {
         if (!replaced.isEmpty()) {
             lines.add("");
             wrapped(0, words.text("copies.previous", replaced), UnaryOperator.identity());
-            lines.add("  understudy restore back " + view.instance() + " NAME");
+            lines.add("  understudy backup standby undo " + view.instance() + " NAME");
         }
     }
 
@@ -155,7 +155,7 @@ final class CopiesScreen {
         if (copy.waitingSet() != null) {
             wrapped(2, words.text("copies.waits", copy.waitingSet()), style::warning);
             String names = view.instance() + " " + ShellWord.of(database.name());
-            lines.add("    understudy restore run " + names + " --replace-own");
+            lines.add("    understudy backup standby restore " + names + " --replace-own");
         }
         CopySetView.Drill drill = copy.drill();
         if (drill != null && !drill.passed()) {

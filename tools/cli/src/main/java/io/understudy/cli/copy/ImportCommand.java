@@ -22,8 +22,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code understudy import}: makes a group file of the settings of the replaced system's copies.
- * Standard output gets the file, standard error what could not be taken. No password is written.
+ * {@code understudy config import dbman}: makes a group file of the settings of the replaced
+ * system's copies. Standard output gets the file, standard error what could not be taken. No
+ * password is written.
  */
 @Command(name = "import")
 public final class ImportCommand implements Callable<Integer> {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy preflight}: whether two nodes are fit to copy to one another. */
+/** {@code understudy backup standby check}: whether two nodes are fit to copy to one another. */
 @Command(name = "preflight")
 public final class PreflightCommand extends RemoteCommand {
 

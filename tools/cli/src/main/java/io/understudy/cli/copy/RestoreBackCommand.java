@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code understudy restore back}: the databases that the last restore replaced are live again.
- * Asks nothing, as both are kept: the same command brings the other ones back.
+ * {@code understudy backup standby undo}: the databases that the last restore replaced are live
+ * again. Asks nothing, as both are kept: the same command brings the other ones back.
  */
 @Command(name = "back")
 public final class RestoreBackCommand extends RunCommand {

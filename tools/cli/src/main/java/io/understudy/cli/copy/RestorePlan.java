@@ -173,7 +173,7 @@ public record RestorePlan(Console console, CopiesView copies, List<CopySetView> 
             }
         }
         wrapped(lines, 0, "restore.kept");
-        lines.add("  understudy restore back " + copies.instance() + " NAME");
+        lines.add("  understudy backup standby undo " + copies.instance() + " NAME");
     }
 
     private static boolean isOlder(Change change) {

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code understudy restore run}: says which databases of the node that stands by are replaced by
- * what, and what is lost by it; asks; restores.
+ * {@code understudy backup standby restore}: says which databases of the node that stands by are
+ * replaced by what, and what is lost by it; asks; restores.
  */
 @Command(name = "run")
 public final class RestoreRunCommand extends RunCommand {

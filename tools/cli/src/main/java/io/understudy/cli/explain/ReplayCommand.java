@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy replay}: takes recorded decisions again, offline, and compares. */
+/** {@code understudy instance replay}: takes recorded decisions again, offline, and compares. */
 @Command(name = "replay")
 public final class ReplayCommand implements Callable<Integer> {
 

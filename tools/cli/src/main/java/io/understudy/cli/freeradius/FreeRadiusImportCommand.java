@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code understudy import freeradius}. The command reads and checks the source itself, so the node
+ * {@code understudy radius import}. The command reads and checks the source itself, so the node
  * needs no access to it, and a dry run works before there is a node.
  */
 @Command(name = "freeradius")

@@ -1,2 +1,2 @@
-/** {@code understudy import freeradius}: reads a FreeRADIUS site, checks it and uploads it. */
+/** {@code understudy radius import}: reads a FreeRADIUS site, checks it and uploads it. */
 package io.understudy.cli.freeradius;

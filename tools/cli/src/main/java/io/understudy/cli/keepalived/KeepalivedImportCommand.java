@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code understudy import keepalived}: writes a group file to standard output, and what it left
- * out or changed to standard error. It contacts no node and runs no script.
+ * {@code understudy config import keepalived}: writes a group file to standard output, and what it
+ * left out or changed to standard error. It contacts no node and runs no script.
  */
 @Command(name = "keepalived")
 public final class KeepalivedImportCommand implements Callable<Integer> {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code understudy witness}: runs a witness in the foreground. */
+/** {@code understudy node run-witness}: runs a witness in the foreground. */
 @Command(name = "witness", synopsisSubcommandLabel = "[COMMAND]")
 public final class WitnessCommand implements Callable<Integer> {
 

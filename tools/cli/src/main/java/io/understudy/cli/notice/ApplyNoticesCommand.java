@@ -14,7 +14,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy notices apply}: replaces the alert settings with those of a file. */
+/** {@code understudy alerts apply}: replaces the alert settings with those of a file. */
 @Command(name = "apply")
 final class ApplyNoticesCommand extends RemoteCommand {
 

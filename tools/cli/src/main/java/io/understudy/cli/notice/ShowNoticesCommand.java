@@ -10,7 +10,7 @@ import io.understudy.core.view.NoticesView.Reached;
 import io.understudy.text.Messages;
 import picocli.CommandLine.Command;
 
-/** {@code understudy notices show}: who is told, and whether that arrives. */
+/** {@code understudy alerts show}: who is told, and whether that arrives. */
 @Command(name = "show")
 final class ShowNoticesCommand extends RemoteCommand {
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy notices test}: tells a destination from every node that it is tried. */
+/** {@code understudy alerts test}: tells a destination from every node that it is tried. */
 @Command(name = "test")
 final class TryNoticeCommand extends RemoteCommand {
 

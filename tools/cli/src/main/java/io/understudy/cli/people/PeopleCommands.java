@@ -13,7 +13,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy people}: accounts, and beside them tokens and who else says who people are. */
+/**
+ * {@code understudy access users}: accounts, and beside them tokens and who else says who people
+ * are.
+ */
 @Command(synopsisSubcommandLabel = "COMMAND")
 public final class PeopleCommands extends CommandGroup {
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy people directory}, and the same of the provider. */
+/** {@code understudy access ldap}, and the same of the provider. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class SourceCommands extends CommandGroup {
 

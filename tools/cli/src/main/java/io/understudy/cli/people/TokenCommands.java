@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy people token}: which programs may ask. */
+/** {@code understudy access tokens}: which programs may ask. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 final class TokenCommands extends CommandGroup {
 

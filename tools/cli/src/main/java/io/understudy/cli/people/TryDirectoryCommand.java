@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy people directory try}: who somebody is there, and which role that gives. */
+/** {@code understudy access ldap try}: who somebody is there, and which role that gives. */
 @Command(name = "try")
 final class TryDirectoryCommand extends RemoteCommand {
 

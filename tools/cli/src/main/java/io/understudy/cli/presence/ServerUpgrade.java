@@ -179,7 +179,7 @@ final class ServerUpgrade {
             answer =
                     client.post(
                             RestPath.ofInstance(instance) + "/switchover",
-                            Map.of("comment", "understudy users"));
+                            Map.of("comment", "understudy chat"));
         } catch (Failure refusal) {
             return Optional.of(refusal.getMessage());
         }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy users}: where the users of the presence servers are, and what changes them. */
+/** {@code understudy chat}: where the users of the presence servers are, and what changes them. */
 @Command(synopsisSubcommandLabel = "[COMMAND]")
 public final class UserCommands extends CommandGroup {
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands of {@code understudy rehearse}. */
+/** The commands of {@code understudy instance rehearse}. */
 public final class RehearseCommands {
 
     private static final String PATH = "/api/v1/rehearsals";

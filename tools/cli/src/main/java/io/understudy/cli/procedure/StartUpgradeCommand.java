@@ -13,7 +13,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy upgrade}: checks, backs up, starts the upgrade and follows it. */
+/** {@code understudy cluster upgrade}: checks, backs up, starts the upgrade and follows it. */
 @Command(synopsisSubcommandLabel = "[COMMAND]")
 final class StartUpgradeCommand extends UpgradeCommand {
 

@@ -20,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The parts that all {@code understudy upgrade} commands share. */
+/** The parts that all {@code understudy cluster upgrade} commands share. */
 public abstract class UpgradeCommand extends RemoteCommand {
 
     static final String PATH = "/api/v1/upgrade";
@@ -32,7 +32,7 @@ public abstract class UpgradeCommand extends RemoteCommand {
         super(console);
     }
 
-    /** Returns {@code understudy upgrade}, which without a subcommand is {@code start}. */
+    /** Returns {@code understudy cluster upgrade}, which without a subcommand is {@code start}. */
     public static CommandLine create(Console console) {
         return new CommandLine(new StartUpgradeCommand(console))
                 .addSubcommand(new Plan(console))

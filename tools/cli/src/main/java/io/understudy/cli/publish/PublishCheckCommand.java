@@ -11,7 +11,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy publish check}: tests on both nodes whether they could publish an instance. */
+/**
+ * {@code understudy instance publish check}: tests on both nodes whether they could publish an
+ * instance.
+ */
 @Command(name = "check")
 public final class PublishCheckCommand extends RemoteCommand {
 

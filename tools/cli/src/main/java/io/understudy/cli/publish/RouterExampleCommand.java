@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy publish example}: prints this host's configuration for BIRD or FRR. */
+/**
+ * {@code understudy instance publish example}: prints this host's configuration for BIRD or FRR.
+ */
 @Command(name = "example")
 final class RouterExampleCommand implements Callable<Integer> {
 

@@ -1,2 +1,2 @@
-/** {@code understudy publish}: directing clients to the active node across subnets. */
+/** {@code understudy instance publish}: directing clients to the active node across subnets. */
 package io.understudy.cli.publish;

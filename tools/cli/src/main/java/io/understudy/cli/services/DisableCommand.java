@@ -7,7 +7,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy disable}: stops a built-in service, and keeps its data. */
+/** {@code understudy service disable}: stops a built-in service, and keeps its data. */
 @Command(name = "disable")
 public final class DisableCommand extends ChangeCommand {
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code understudy enable}: adds a built-in service to the pair, and tests it. */
+/** {@code understudy service enable}: adds a built-in service to the pair, and tests it. */
 @Command(name = "enable")
 public final class EnableCommand extends ChangeCommand {
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code understudy services}: lists the built-in services. */
+/** {@code understudy service list}: lists the built-in services. */
 @Command(name = "services")
 public final class ListCommand extends RemoteCommand {
 

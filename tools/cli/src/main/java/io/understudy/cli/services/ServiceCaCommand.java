@@ -5,7 +5,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import picocli.CommandLine.Command;
 
-/** {@code understudy services authority}: prints the CA certificate that clients should trust. */
+/** {@code understudy service ca}: prints the CA certificate that clients should trust. */
 @Command(name = "authority")
 public final class ServiceCaCommand extends ServiceCommand {
 

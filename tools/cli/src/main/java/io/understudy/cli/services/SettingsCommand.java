@@ -11,7 +11,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code understudy services settings}: shows or changes the settings of a built-in service. */
+/** {@code understudy service settings}: shows or changes the settings of a built-in service. */
 @Command(name = "settings")
 public final class SettingsCommand extends ChangeCommand {
 

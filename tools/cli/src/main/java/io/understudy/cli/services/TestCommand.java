@@ -6,7 +6,7 @@ import io.understudy.cli.ExitCode;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** {@code understudy services test}: has a built-in service answer a request on each node. */
+/** {@code understudy service test}: has a built-in service answer a request on each node. */
 @Command(name = "test")
 public final class TestCommand extends ServiceCommand {
 

@@ -23,7 +23,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy invite}: lets hosts join a cluster that is there, as after a new host. */
+/**
+ * {@code understudy cluster invite}: lets hosts join a cluster that is there, as after a new host.
+ */
 @Command(name = "invite")
 public final class InviteCommand implements Callable<Integer> {
 

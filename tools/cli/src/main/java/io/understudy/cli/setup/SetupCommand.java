@@ -140,7 +140,7 @@ public final class SetupCommand implements Callable<Integer> {
         }
         console.say("setup.all", "understudy status");
         if (started && !FirstLink.show(console, setup, "")) {
-            console.say("setup.no-link", "understudy people link");
+            console.say("setup.no-link", "understudy access users link");
         }
         return ExitCode.DONE;
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy audit}: who changed what. */
+/** {@code understudy access audit}: who changed what. */
 @Command(name = "audit")
 public final class AuditCommand extends RemoteCommand {
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code understudy authority}: by what people know the authority of the nodes' HTTPS, and how they
+ * {@code understudy access ca}: by what people know the authority of the nodes' HTTPS, and how they
  * install it. It reads the node's own directory, not the network: that is what makes the
  * fingerprint worth comparing.
  */

@@ -18,9 +18,9 @@ import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /**
- * {@code understudy ha-info} and {@code server-info}: the fields of the health-monitor pairs. Shows
- * what a node says of itself; if it is down, what it saved last in its data directory. The exit
- * code is that of success either way: scripts read {@code running} in the machine form.
+ * {@code understudy cluster info} and {@code server-info}: the fields of the health-monitor pairs.
+ * Shows what a node says of itself; if it is down, what it saved last in its data directory. The
+ * exit code is that of success either way: scripts read {@code running} in the machine form.
  */
 public final class InfoCommand extends RemoteCommand {
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy log}: the end of a service's log on a node. */
+/** {@code understudy service log}: the end of a service's log on a node. */
 @Command(name = "log")
 public final class LogCommand extends RemoteCommand {
 

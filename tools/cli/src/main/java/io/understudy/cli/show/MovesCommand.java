@@ -12,7 +12,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy moves}: what failovers, switchovers and fallbacks took, part by part. */
+/**
+ * {@code understudy instance history}: what failovers, switchovers and fallbacks took, part by
+ * part.
+ */
 @Command(name = "moves")
 public final class MovesCommand extends RemoteCommand {
 

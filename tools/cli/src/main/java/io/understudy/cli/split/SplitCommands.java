@@ -6,7 +6,7 @@ import io.understudy.cli.remote.RestPath;
 import java.time.Duration;
 import picocli.CommandLine;
 
-/** {@code understudy split}: the data of the node that lost a split. */
+/** {@code understudy instance split}: the data of the node that lost a split. */
 public final class SplitCommands {
 
     static final String PATH = "/api/v1/splits";

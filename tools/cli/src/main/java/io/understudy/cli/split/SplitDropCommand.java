@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy split drop}: deletes the loser's data and ends the alarm. */
+/** {@code understudy instance split drop}: deletes the loser's data and ends the alarm. */
 @Command(name = "drop")
 final class SplitDropCommand extends RemoteCommand {
 

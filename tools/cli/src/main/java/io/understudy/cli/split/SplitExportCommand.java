@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy split export}: saves every differing row in a ZIP archive. */
+/** {@code understudy instance split export}: saves every differing row in a ZIP archive. */
 @Command(name = "export")
 final class SplitExportCommand extends RemoteCommand {
 

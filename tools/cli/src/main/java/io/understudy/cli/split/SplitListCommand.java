@@ -11,7 +11,7 @@ import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.core.view.SplitsView.SplitSummary;
 import picocli.CommandLine.Command;
 
-/** {@code understudy split list}: lists the splits and what their losers keep. */
+/** {@code understudy instance split list}: lists the splits and what their losers keep. */
 @Command(name = "list")
 final class SplitListCommand extends RemoteCommand {
 

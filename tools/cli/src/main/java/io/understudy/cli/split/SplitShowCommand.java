@@ -9,7 +9,7 @@ import io.understudy.core.view.SplitReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy split show}: shows the tables that differ. */
+/** {@code understudy instance split show}: shows the tables that differ. */
 @Command(name = "show")
 final class SplitShowCommand extends RemoteCommand {
 

@@ -1,2 +1,2 @@
-/** The {@code understudy split} commands. */
+/** The {@code understudy instance split} commands. */
 package io.understudy.cli.split;

@@ -31,8 +31,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code understudy support}: what somebody who is asked for help wants to see, in one archive: of
- * the last day, and without secrets. What cannot be had is named in it and keeps nothing else back.
+ * {@code understudy cluster support}: what somebody who is asked for help wants to see, in one
+ * archive: of the last day, and without secrets. What cannot be had is named in it and keeps
+ * nothing else back.
  */
 @Command(name = "support")
 public final class SupportCommand extends RemoteCommand {

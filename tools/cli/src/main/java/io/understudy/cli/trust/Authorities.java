@@ -33,7 +33,7 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * The authorities that this user trusts: those of nodes whose data directory can be read, those
- * kept by {@code understudy login}, and those that every Java program trusts on this host.
+ * kept by {@code understudy access trust}, and those that every Java program trusts on this host.
  */
 public final class Authorities {
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code understudy witness add}, {@code remove} and {@code status}. */
+/** {@code understudy cluster witness add}, {@code remove} and {@code status}. */
 public final class WitnessCommands {
     private static final String PATH = "/api/v1/witness";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);

@@ -79,7 +79,7 @@ class CopyPagesTest {
                         "vlan_db 36 h 3 min",
                         "This exceeds the late-after limit.",
                         "beta has local changes",
-                        "understudy restore run nms vlan_db --replace-own",
+                        "understudy backup standby restore nms vlan_db --replace-own",
                         "Table port has 11 rows in place of 12.",
                         "EVERYTHING",
                         "live_db nothing",

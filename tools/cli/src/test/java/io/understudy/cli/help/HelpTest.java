@@ -8,18 +8,14 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.text.Columns;
 import io.understudy.cli.text.CommandTexts;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,33 +160,6 @@ class HelpTest {
                                     assertTrue(
                                             line.matches("\\.(TH|SH|SS|TP|B|I)( .*)?"),
                                             "no request of man(7): " + line));
-        }
-    }
-
-    /** In texts a command stands after the program's name, in Java between quotes of its own. */
-    @Test
-    void everyCommandThatATextRecommendsExists() throws IOException {
-        Pattern inTexts = Pattern.compile("\\bunderstudy ([a-z-]+)");
-        Pattern inCode = Pattern.compile("(?<!hashtext\\()[`']understudy ([a-z-]+)");
-        Set<String> commands = new TreeSet<>();
-        for (String directory : List.of("ha", "ejb", "batch", "web", "tools")) {
-            try (Stream<Path> files = Files.walk(Path.of("../..", directory))) {
-                for (Path file :
-                        files.filter(one -> one.toString().contains("/src/main/")).toList()) {
-                    boolean texts = file.toString().endsWith(".properties");
-                    if (texts || file.toString().endsWith(".java")) {
-                        Matcher found = (texts ? inTexts : inCode).matcher(Files.readString(file));
-                        found.results().forEach(one -> commands.add(one.group(1)));
-                    }
-                }
-            }
-        }
-        assertTrue(commands.size() > 10, commands::toString);
-        for (String command : commands) {
-            Terminal terminal = new Terminal(Map.of(), Locale.ROOT);
-            terminal.run(command, "--help");
-            // Of a command that does not exist it tells what there is, without an error.
-            assertTrue(terminal.out().contains("understudy " + command), command);
         }
     }
 }

@@ -55,7 +55,7 @@ class HeadlineLinesTest {
                         "    understudy service start nms web"),
                 lines(DOWN.formatted("ALARM", "120000", "nms is DOWN.", "\"START_SERVICE\"")));
         assertEquals(
-                "    understudy release nms",
+                "    understudy instance maintenance off nms",
                 lines(DOWN.formatted("WARN", "null", "nms is held.", "\"RELEASE\"")).get(3));
         assertEquals(
                 "    understudy failback nms",

@@ -161,7 +161,7 @@ final class ColdDatabaseKeys {
                         new ColdDatabase.Commands(example, example, example),
                         of(c -> c.commands().orElseThrow()))
                 .describe(
-                        "with `engine: command`: [the site's commands](../operate/other-databases.md)");
+                        "with `engine: command`: [the site's commands](../operate/cold-standby.md#other-engines)");
     }
 
     /**
