@@ -35,6 +35,10 @@
     <module>batch</module>
     <module>web</module>
     <module>ear</module>
+    <module>tools/terminal</module>
+    <module>tools/launcher</module>
+    <module>tools/importers</module>
+    <module>tools/demo</module>
     <module>tools/cli</module>
     <module>tools/dist</module>
     <module>tests/system</module>
@@ -153,6 +157,26 @@
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-terminal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-launcher</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-importers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.understudy</groupId>
+        <artifactId>understudy-demo</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

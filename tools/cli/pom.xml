@@ -10,9 +10,25 @@
   <artifactId>understudy-cli</artifactId>
   <packaging>jar</packaging>
   <name>Understudy cli</name>
-  <description>The understudy command: a REST client, and the launcher of nodes.</description>
+  <description>The understudy command: its entry point, and the commands that manage a cluster.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-launcher</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-importers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-demo</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-backup</artifactId>
@@ -24,16 +40,6 @@
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-core</artifactId>
-    </dependency>
-    <!-- The guard speaks the peer protocol. -->
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-cluster</artifactId>
-    </dependency>
-    <!-- The launcher is the guard of what it starts. -->
-    <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-host</artifactId>
     </dependency>
     <dependency>
       <groupId>io.understudy</groupId>
@@ -54,20 +60,6 @@
     <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-presence</artifactId>
-    </dependency>
-    <!-- The chat users of the demo. -->
-    <dependency>
-      <groupId>org.igniterealtime.smack</groupId>
-      <artifactId>smack-tcp</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.igniterealtime.smack</groupId>
-      <artifactId>smack-java8</artifactId>
-    </dependency>
-    <!-- The guard's netlink and packet sockets. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

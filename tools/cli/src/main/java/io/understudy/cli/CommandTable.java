@@ -87,6 +87,7 @@ import io.understudy.cli.show.LogCommand;
 import io.understudy.cli.show.MovesCommand;
 import io.understudy.cli.show.NodeListCommand;
 import io.understudy.cli.show.StatusCommand;
+import io.understudy.cli.show.StatusScreen;
 import io.understudy.cli.split.SplitCommands;
 import io.understudy.cli.support.SupportCommand;
 import io.understudy.cli.witness.WitnessCommands;
@@ -140,7 +141,7 @@ final class CommandTable {
 
     private static void setup(CommandTree tree) {
         tree.section("setup");
-        tree.add("demo", DemoCommand::new);
+        tree.add("demo", c -> new DemoCommand(c, StatusScreen::lines));
         tree.add("setup", c -> new SetupCommand(c, System.in));
         tree.add("join", JoinCommand::new);
         tree.add("config", ConfigCommands::create);

@@ -112,4 +112,28 @@ final class ModuleRules {
     @ArchTest
     static final ArchRule ALERTS_HAVE_NO_CYCLES =
             slices().matching("io.understudy.alerts.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule THE_LAUNCHER_NEEDS_NO_OTHER_COMMANDS =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(
+                            "..cli.node",
+                            "..cli.archive",
+                            "..cli.hostname",
+                            "..cli.remote",
+                            "..cli.text",
+                            "..cli.trust")
+                    .should()
+                    .dependOnClassesThat(
+                            resideInAnyPackage("io.understudy.cli.*")
+                                    .and(
+                                            resideOutsideOfPackages(
+                                                    "..cli.node",
+                                                    "..cli.archive",
+                                                    "..cli.hostname",
+                                                    "..cli.remote",
+                                                    "..cli.text",
+                                                    "..cli.trust")))
+                    .because("the launcher hosts the guard: move what it needs to tools/terminal");
 }

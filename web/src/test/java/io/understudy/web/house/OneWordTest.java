@@ -30,7 +30,7 @@ class OneWordTest {
     private static final List<String> DIRECTORIES =
             List.of(
                     "lib/text/src/main/resources/io/understudy/text",
-                    "tools/cli/src/main/resources/io/understudy/cli/text",
+                    "tools/terminal/src/main/resources/io/understudy/cli/text",
                     "web/src/main/resources/io/understudy/web");
 
     /** The name of a bundle file. The group is its language, absent for English in Java bundles. */

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,7 +54,23 @@ class SignpostsTest {
                     case "cli" -> "tools/cli";
                     default -> "ha/" + root;
                 };
-        Path place = Path.of("..", module, "src/main/java/io/understudy", name.replace('.', '/'));
-        return Files.isDirectory(place) || Files.exists(Path.of(place + ".java"));
+        return (root.equals("cli")
+                        ? Stream.of(
+                                module,
+                                "tools/terminal",
+                                "tools/launcher",
+                                "tools/importers",
+                                "tools/demo")
+                        : Stream.of(module))
+                .map(
+                        one ->
+                                Path.of(
+                                        "..",
+                                        one,
+                                        "src/main/java/io/understudy",
+                                        name.replace('.', '/')))
+                .anyMatch(
+                        place ->
+                                Files.isDirectory(place) || Files.exists(Path.of(place + ".java")));
     }
 }

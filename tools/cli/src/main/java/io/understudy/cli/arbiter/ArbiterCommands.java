@@ -4,7 +4,7 @@ import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
-import io.understudy.cli.node.NodeSetup;
+import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cluster.log.PendingAudit;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.node.ArbiterSettings;

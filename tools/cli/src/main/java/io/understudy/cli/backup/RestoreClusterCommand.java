@@ -9,7 +9,7 @@ import io.understudy.backup.restore.HostRestore;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.DataDirectory;
-import io.understudy.cli.node.NodeSetup;
+import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cli.setup.RestoredHost;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;

@@ -3,7 +3,7 @@ package io.understudy.cli.copy;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
-import io.understudy.cli.show.Wrapping;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.copy.DbmanFile;

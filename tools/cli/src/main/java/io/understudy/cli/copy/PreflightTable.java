@@ -8,7 +8,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.show.AnswerWords;
 import io.understudy.cli.show.LocalTimes;
 import io.understudy.cli.show.Style;
-import io.understudy.cli.show.Wrapping;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.PreflightView;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.understudy.cli.copy;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.show.LocalTimes;
-import io.understudy.cli.show.Wrapping;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.view.CopiesView;
 import io.understudy.core.view.CopySetView;
 import java.time.OffsetDateTime;

@@ -4,7 +4,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.show.AnswerWords;
 import io.understudy.cli.show.HeadlineLines;
 import io.understudy.cli.show.Style;
-import io.understudy.cli.show.Wrapping;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.explain.Explainer;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.ExplanationView.NodePart;

@@ -1,8 +1,8 @@
 package io.understudy.cli.help;
 
-import io.understudy.cli.show.Wrapping;
 import io.understudy.cli.text.Columns;
 import io.understudy.cli.text.CommandTexts;
+import io.understudy.cli.text.Wrapping;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;

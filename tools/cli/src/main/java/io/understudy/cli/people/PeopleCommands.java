@@ -7,6 +7,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeOptions;
 import io.understudy.cli.remote.RestPath;
 import io.understudy.cli.text.Columns;
+import io.understudy.cli.text.TypedPassword;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

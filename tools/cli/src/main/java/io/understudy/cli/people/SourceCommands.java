@@ -6,6 +6,7 @@ import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeOptions;
+import io.understudy.cli.text.TypedPassword;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.text.TypedPassword;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

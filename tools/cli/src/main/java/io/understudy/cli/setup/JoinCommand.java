@@ -4,7 +4,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.DataDirectory;
 import io.understudy.cli.node.Distribution;
-import io.understudy.cli.node.NodeSetup;
+import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cluster.join.Joining;
 import io.understudy.cluster.member.MemberDisk;
 import io.understudy.cluster.tls.MemberTls;

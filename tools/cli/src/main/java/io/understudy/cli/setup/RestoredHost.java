@@ -3,7 +3,7 @@ package io.understudy.cli.setup;
 import io.understudy.backup.archive.RestoreRecord;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import io.understudy.cli.node.NodeSetup;
+import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cluster.join.HostFile;
 import io.understudy.cluster.join.Joining;
 import io.understudy.core.casting.Arbiter;

@@ -5,7 +5,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.hostname.OwnName;
 import io.understudy.cli.node.Distribution;
-import io.understudy.cli.node.NodeSetup;
+import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cli.setup.Interview.Question;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.address.IpAddress;

@@ -1,6 +1,7 @@
 package io.understudy.cli.show;
 
 import io.understudy.cli.text.Durations;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import static io.understudy.cli.text.Columns.right;
 
 import io.understudy.cli.text.Durations;
 import io.understudy.cli.text.ShortNames;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;

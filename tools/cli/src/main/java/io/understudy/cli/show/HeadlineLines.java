@@ -3,6 +3,7 @@ package io.understudy.cli.show;
 import io.understudy.cli.Console;
 import io.understudy.cli.text.Columns;
 import io.understudy.cli.text.Durations;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.alarm.AlarmList;
 import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.ClusterView;

@@ -5,6 +5,7 @@ import static io.understudy.cli.text.Columns.width;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.text.Durations;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.info.HaInfo;
 import io.understudy.core.view.InfoView;
 import java.time.Duration;

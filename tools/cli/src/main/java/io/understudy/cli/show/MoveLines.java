@@ -2,6 +2,7 @@ package io.understudy.cli.show;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.text.Durations;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.view.MoveView;
 import java.util.ArrayList;
 import java.util.List;

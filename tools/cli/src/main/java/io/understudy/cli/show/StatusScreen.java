@@ -9,6 +9,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.presence.HighAvailability;
 import io.understudy.cli.text.Durations;
 import io.understudy.cli.text.ShortNames;
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.view.CastingView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.HazelcastView;

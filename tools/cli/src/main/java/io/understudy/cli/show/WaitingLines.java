@@ -1,5 +1,6 @@
 package io.understudy.cli.show;
 
+import io.understudy.cli.text.Wrapping;
 import io.understudy.core.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
+import io.understudy.cli.text.Page;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.node.Distribution;
-import io.understudy.cli.node.NodeSetup;
+import io.understudy.cli.remote.NodeSetup;
 import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cli.Failure;
 import io.understudy.cli.Terminal;
+import io.understudy.cli.remote.NodeSetup;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cli.Failure;
 import io.understudy.cli.Terminal;
+import io.understudy.cli.remote.NodeSetup;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
 import java.io.InputStream;

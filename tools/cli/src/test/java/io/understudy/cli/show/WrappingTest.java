@@ -2,6 +2,7 @@ package io.understudy.cli.show;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.cli.text.Wrapping;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

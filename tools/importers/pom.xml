@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.understudy</groupId>
+    <artifactId>understudy</artifactId>
+    <version>1.0.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>understudy-importers</artifactId>
+  <packaging>jar</packaging>
+  <name>Understudy importers</name>
+  <description>Imports from FreeRADIUS and keepalived.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-aaa</artifactId>
+    </dependency>
+  </dependencies>
+</project>
