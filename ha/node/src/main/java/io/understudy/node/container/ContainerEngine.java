@@ -31,7 +31,7 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
     private static final String CONTAINER_FORMAT =
             "[{{json .ID}},{{json .Name}},{{json .Image}},{{.State.Pid}},"
                     + "{{json .Config.StopSignal}},{{json .HostConfig.RestartPolicy.Name}},"
-                    + "{{json .Mounts}}]";
+                    + "{{json .Mounts}},{{json .State.Status}}]";
     private static final Pattern NOT_FOUND =
             Pattern.compile("(?i)no such (image|container|object)|image not known");
 
@@ -60,6 +60,7 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
      * @param stopSignal a number, or a name without SIG
      * @param restarts whether it has a restart policy
      * @param sources the paths of the host that it mounts
+     * @param exited whether the engine has noticed its end
      */
     public record Container(
             String id,
@@ -68,7 +69,8 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
             long pid,
             String stopSignal,
             boolean restarts,
-            List<String> sources) {}
+            List<String> sources,
+            boolean exited) {}
 
     /** Returns an engine whose commands belong to no instance. */
     static ContainerEngine of(ContainerRuntime runtime, Children children, Duration limit) {
@@ -172,7 +174,8 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
                         .valueStream()
                         .filter(mount -> mount.path("Type").asText().equals("bind"))
                         .map(mount -> mount.path("Source").asText())
-                        .toList());
+                        .toList(),
+                List.of("exited", "stopped").contains(row.path(7).asText("")));
     }
 
     private static String imageId(JsonNode id) {

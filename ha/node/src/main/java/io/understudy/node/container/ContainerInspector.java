@@ -114,12 +114,11 @@ public final class ContainerInspector {
                 unreplicated(instance, container, image.map(Image::volumes).orElse(List.of())));
     }
 
-    /** Removes this node's killed containers, which Podman would go on listing as running. */
+    /** Removes this node's killed containers, which Podman would go on listing. */
     void removeKilled() throws IOException, InterruptedException {
         for (Container one : listed.getOrDefault(ContainerRuntime.PODMAN, List.of())) {
             if (one.name().startsWith(ContainerEngine.namePrefix(node))
-                    && one.pid() > 0
-                    && !isAlive(one)) {
+                    && (one.exited() || (one.pid() > 0 && !isAlive(one)))) {
                 engine(ContainerRuntime.PODMAN).remove(one.id());
             }
         }
