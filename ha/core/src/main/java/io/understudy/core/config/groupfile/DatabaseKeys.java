@@ -48,6 +48,7 @@ final class DatabaseKeys {
     }
 
     Entry database(Keys<Entry> keys) {
+        keys.alias("without-standby", WITHOUT);
         String name =
                 keys.required("name", ValueType.TEXT, "nms", d -> d.name())
                         .describe("unique in its instance; also its name in the engine");
@@ -88,7 +89,8 @@ final class DatabaseKeys {
         int usualPort = (engine.isMySqlFamily() ? Engine.MARIADB : Engine.POSTGRESQL).usualPort();
         int port =
                 keys.or("port", PORT, usualPort, d -> d.run().get().port())
-                        .describe("where it listens, on both nodes");
+                        .describe(
+                                "where it listens, on both nodes; also written `without-standby`");
         Map<String, String> settings =
                 keys.rare("settings", SETTINGS, Map.of(), d -> d.run().get().settings())
                         .describe("PostgreSQL parameters, applied on both nodes");

@@ -126,6 +126,16 @@ public final class Keys<R> {
         return ends;
     }
 
+    /**
+     * Accepts another spelling of a key. The key itself is stored, so that every release can read
+     * it.
+     */
+    public void alias(String alias, String key) {
+        if (section.values().containsKey(alias) && !section.values().containsKey(key)) {
+            section.values().put(key, section.values().remove(alias));
+        }
+    }
+
     /** Reads {@code false} and {@code no} as {@code off}, as YAML 1.1 does. */
     public void withOff(String... names) {
         for (String key : names) {

@@ -102,9 +102,11 @@ public final class ServiceKeys {
         StartMode mode =
                 keys.rare("mode", MODE, StartMode.AUTOMATIC, s -> s.mode())
                         .describe("whether it is started with its instance");
+        keys.alias("manual-stop", "manualStop");
         ManualStop manualStop =
                 keys.rare("manualStop", MANUAL_STOP, ManualStop.STAY, s -> s.manualStop())
-                        .describe("whether the instance moves when it is stopped manually");
+                        .describe(
+                                "whether the instance moves when it is stopped manually; also written `manual-stop`");
         return new ServiceConfiguration(
                 name,
                 kind,
