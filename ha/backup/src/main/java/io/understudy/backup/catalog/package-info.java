@@ -1,2 +1,2 @@
-/** Where backups lie, and their retention. */
+/** Where backups lie. */
 package io.understudy.backup.catalog;

@@ -2,9 +2,9 @@ package io.understudy.backup.cluster;
 
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.EntryWriter;
-import io.understudy.backup.catalog.CatalogEntry;
 import io.understudy.backup.catalog.Destination;
 import io.understudy.backup.repository.ArchiveName;
+import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
@@ -13,7 +13,6 @@ import io.understudy.text.ShellWord;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
  * A directory of archives. It may be shared with the other node and with other clusters, so only
  * files whose names carry this cluster's ID and {@link Generation} are listed or deleted.
  */
-final class ArchiveDirectory implements ArchiveLocation {
+final class ArchiveDirectory {
 
     /** The databases may be on the same file system, and must not run out of space. */
     private static final long RESERVE_BYTES = 256L << 20;
@@ -81,9 +80,8 @@ final class ArchiveDirectory implements ArchiveLocation {
     }
 
     /** Returns the complete archives, newest first. */
-    @Override
-    public List<CatalogEntry> list() throws IOException {
-        List<CatalogEntry> archives = new ArrayList<>();
+    List<BackupArchive> list() throws IOException {
+        List<BackupArchive> archives = new ArrayList<>();
         for (String name : fileNames()) {
             File file = path.resolve(name).toFile();
             own(name)
@@ -91,7 +89,7 @@ final class ArchiveDirectory implements ArchiveLocation {
                     .ifPresent(
                             archive ->
                                     archives.add(
-                                            ArchiveLocation.entry(
+                                            Catalog.view(
                                                     archive, node, file.getPath(), file.length())));
         }
         return archives;
@@ -213,15 +211,5 @@ final class ArchiveDirectory implements ArchiveLocation {
                 Files.deleteIfExists(path.resolve(name));
             }
         }
-    }
-
-    @Override
-    public InputStream open(CatalogEntry archive) throws IOException {
-        return Files.newInputStream(Path.of(archive.path()));
-    }
-
-    @Override
-    public void delete(CatalogEntry archive) throws IOException {
-        Files.deleteIfExists(Path.of(archive.path()));
     }
 }

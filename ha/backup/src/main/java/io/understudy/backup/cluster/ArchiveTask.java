@@ -9,10 +9,10 @@ import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.RcloneRepository;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
-import io.understudy.core.copy.Retention;
 import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupState;
@@ -24,6 +24,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,25 +85,42 @@ public final class ArchiveTask extends ClusterTask {
 
     /** Deletes the archives in the directory that the retention does not keep. */
     public void prune() throws IOException {
-        directory.prune(
-                retention(directory, context.plans().plan().keep(), archive()),
-                node.wall().instant(),
-                Optional.of(archive()));
+        for (String name : expired(directory.list(), context.plans().plan().keep(), archive())) {
+            Files.deleteIfExists(directory.path().resolve(name));
+        }
     }
 
-    private Retention retention(ArchiveLocation location, int keep, String latest)
-            throws IOException {
-        List<ZonedDateTime> scheduled =
-                location.list().stream()
-                        .filter(one -> one.store().equals(ArchiveLocation.SCHEDULED))
-                        .map(one -> one.taken().atZone(node.wall().getZone()))
+    /**
+     * Returns what the retention does not keep, oldest first. Scheduled and manual archives count
+     * separately.
+     *
+     * @param latest counts as the newest even if the clock was set back; without it nothing expires
+     */
+    private List<String> expired(List<BackupArchive> all, int keep, String latest) {
+        boolean scheduled = ArchiveName.parse(latest).orElseThrow().scheduled();
+        List<ArchiveName> alike =
+                all.stream()
+                        .map(one -> ArchiveName.parse(one.name()).orElseThrow())
+                        .filter(one -> one.scheduled() == scheduled)
+                        .sorted(
+                                Comparator.comparing(ArchiveName::created)
+                                        .thenComparing(ArchiveName::toString))
                         .toList();
+        List<ZonedDateTime> times =
+                alike.stream().map(one -> one.created().atZone(node.wall().getZone())).toList();
         int extra =
-                ArchiveName.parse(latest).orElseThrow().scheduled()
+                scheduled
                         ? ExtraArchives.among(
-                                scheduled, Schedule.of(context.plans().plan().schedule()), keep)
+                                times, Schedule.of(context.plans().plan().schedule()), keep)
                         : 0;
-        return new Retention(keep + extra, Optional.empty(), Optional.empty());
+        List<String> older =
+                alike.stream()
+                        .map(ArchiveName::toString)
+                        .filter(name -> !name.equals(latest))
+                        .toList();
+        return older.size() == alike.size()
+                ? List.of()
+                : older.subList(0, Math.max(0, alike.size() - keep - extra));
     }
 
     /** Copies the archive to the off-site target, if there is one, and reads it back. */
@@ -156,12 +174,12 @@ public final class ArchiveTask extends ClusterTask {
         enterSilent(RunPart.Step.CHECKING);
         Repository repository = context.repositories().require();
         if (offSite) {
-            OffSiteArchives archives =
-                    new OffSiteArchives(repository, context.repositories().list());
-            archives.prune(
-                    retention(archives, plan.offSiteKeep(), latest),
-                    node.wall().instant(),
-                    Optional.of(latest));
+            List<BackupArchive> archives =
+                    Catalog.offSite(plan.options().offSite(), context.repositories().list());
+            for (String name : expired(archives, plan.offSiteKeep(), latest)) {
+                repository.delete(List.of(name + RcloneRepository.CHECKSUM));
+                repository.delete(List.of(name));
+            }
         }
         repository.delete(context.repositories().list().unneeded());
     }

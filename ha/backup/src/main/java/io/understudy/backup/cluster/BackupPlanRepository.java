@@ -2,17 +2,13 @@ package io.understudy.backup.cluster;
 
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.archive.Passphrase;
-import io.understudy.cluster.configuration.Document;
-import io.understudy.cluster.configuration.ReplicatedConfiguration;
+import io.understudy.cluster.configuration.ReplicatedDocument;
 import io.understudy.cluster.peer.ClusterCipher;
-import io.understudy.cluster.peer.PeerJson;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ErrorCode;
+import io.understudy.node.face.MajorityWait;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,9 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Keeps the plan in a replicated document. A result waits here until a majority has stored it. */
@@ -32,7 +25,7 @@ final class BackupPlanRepository {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Optional<Generation> restored;
-    private final ReplicatedConfiguration document;
+    private final ReplicatedDocument<BackupPlan> document;
     private final ClusterCipher cipher;
 
     /** At most one for each combination of kind, success and schedule. */
@@ -44,7 +37,7 @@ final class BackupPlanRepository {
 
     BackupPlanRepository(NodeAccess node) {
         restored = Generation.ofDisk(node);
-        document = node.backupState();
+        document = document(node);
         cipher =
                 new ClusterCipher(
                         HexFormat.of().parseHex(node.derive("cluster-backup/passphrase")),
@@ -52,20 +45,20 @@ final class BackupPlanRepository {
     }
 
     BackupPlan plan() {
-        return withUnsaved(text(document));
+        return withUnsaved(document.get());
     }
 
     /** Returns the plan as a majority has stored it. */
     static BackupPlan stored(NodeAccess node) {
-        return parse(text(node.backupState()));
+        return document(node).get();
     }
 
-    private static String text(ReplicatedConfiguration document) {
-        return document.current().map(Document::text).orElse("");
+    private static ReplicatedDocument<BackupPlan> document(NodeAccess node) {
+        return new ReplicatedDocument<>(node.backupState(), BackupPlan.class, BackupPlan.INITIAL);
     }
 
-    private BackupPlan withUnsaved(String text) {
-        BackupPlan plan = parse(text).restoredAs(restored);
+    private BackupPlan withUnsaved(BackupPlan stored) {
+        BackupPlan plan = stored.restoredAs(restored);
         for (RunSummary run : unsaved.values()) {
             plan = plan.with(run);
         }
@@ -112,16 +105,13 @@ final class BackupPlanRepository {
         if (update != null) {
             document.change(
                             "understudy",
-                            text ->
-                                    hasRcloneConfig(parse(text), update.getKey())
-                                            ? format(
-                                                    parse(text)
-                                                            .withRcloneConfig(
-                                                                    encrypt(update.getValue())))
-                                            : text)
+                            plan ->
+                                    hasRcloneConfig(plan, update.getKey())
+                                            ? plan.withRcloneConfig(encrypt(update.getValue()))
+                                            : plan)
                     .thenAccept(
                             stored -> {
-                                if (!hasRcloneConfig(parse(stored), update.getKey())) {
+                                if (!hasRcloneConfig(stored, update.getKey())) {
                                     unsavedConfig.compareAndSet(update, null);
                                 }
                             });
@@ -137,10 +127,9 @@ final class BackupPlanRepository {
     /** Proposes the results and the generation that a majority lacks. Does not block. */
     void flush() {
         flushRcloneConfig();
-        BackupPlan known = parse(text(document));
+        BackupPlan known = document.get();
         if (!unsaved.isEmpty() || !known.restoredAs(restored).equals(known)) {
-            document.change("understudy", text -> format(withUnsaved(text)))
-                    .thenApply(BackupPlanRepository::parse)
+            document.change("understudy", this::withUnsaved)
                     .thenAccept(
                             stored ->
                                     unsaved.values().removeIf(r -> stored.with(r).equals(stored)));
@@ -149,39 +138,16 @@ final class BackupPlanRepository {
 
     void change(BackupScheduleChange change, BackupPlan.Setup setup, Instant now, String by)
             throws RefusedException {
-        try {
-            BackupPlan stored =
-                    parse(
-                            document.change(
-                                            by,
-                                            text -> format(parse(text).with(change, setup, now)))
-                                    .toCompletableFuture()
-                                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-            if (stored.with(change, setup, now).equals(stored)) {
-                return;
-            }
-        } catch (ExecutionException | TimeoutException e) {
-            System.getLogger(BackupPlanRepository.class.getName())
-                    .log(System.Logger.Level.DEBUG, "the backup schedule was not confirmed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        Phrase unconfirmed = Phrase.of("no-majority-confirmed-in-time", TIMEOUT.toSeconds());
+        RefusedException unknown = new RefusedException(ErrorCode.OUTCOME_UNKNOWN, unconfirmed);
+        BackupPlan stored =
+                MajorityWait.on(
+                        document.change(by, plan -> plan.with(change, setup, now)),
+                        TIMEOUT,
+                        unconfirmed,
+                        cause -> unknown);
+        if (!stored.with(change, setup, now).equals(stored)) {
+            throw unknown;
         }
-        throw new RefusedException(
-                ErrorCode.OUTCOME_UNKNOWN,
-                Phrase.of("no-majority-confirmed-in-time", TIMEOUT.toSeconds()));
-    }
-
-    private static BackupPlan parse(String text) {
-        try {
-            return text.isEmpty()
-                    ? BackupPlan.INITIAL
-                    : PeerJson.read(text.getBytes(StandardCharsets.UTF_8), BackupPlan.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException("The backup schedule cannot be read", e);
-        }
-    }
-
-    private static String format(BackupPlan plan) {
-        return new String(PeerJson.write(plan), StandardCharsets.UTF_8);
     }
 }

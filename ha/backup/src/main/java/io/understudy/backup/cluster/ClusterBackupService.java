@@ -59,7 +59,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
 
     private final NodeAccess node;
     private final BackupPlanRepository plans;
-    private final ArchiveCatalog catalog;
+    private final Catalog catalog;
     private final ArchiveJobs jobs;
     private final Repositories repositories;
     private final LogShipper logs;
@@ -88,12 +88,11 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         plans = new BackupPlanRepository(node);
         repositories = new Repositories(node, plans);
         logs = new LogShipper(node, plans, repositories, keys);
-        catalog = new ArchiveCatalog(node, plans);
+        catalog = new Catalog(node, plans, sets);
         ArchiveSource source =
                 new ArchiveSource(node, new StoreSource(node, logs), nodeFile, secretFile);
         ClusterTask.Context context =
-                new ClusterTask.Context(
-                        node, plans, source, catalog, sets, repositories, logs, keys);
+                new ClusterTask.Context(node, plans, source, catalog, repositories, logs, keys);
         jobs = new ArchiveJobs(context, platform);
         restored = new RestoredDatabases(node);
         checks = new ContentChecks(node);
@@ -236,7 +235,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         BackupOptions options = plans.plan().options();
         return catalog.list(
                 options.hasOffSite()
-                        ? OffSiteArchives.entries(options.offSite(), repositories.index())
+                        ? Catalog.offSite(options.offSite(), repositories.index())
                         : List.of());
     }
 
@@ -285,7 +284,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
 
     private boolean hasOnlySets(Store store) throws RefusedException {
         return plans.plan().lastSuccess() == null
-                && ArchiveCatalog.attempt(() -> new Stores(node).instanceOf(store))
+                && Catalog.attempt(() -> new Stores(node).instanceOf(store))
                         .copies()
                         .flatMap(plan -> plan.database(store.name()))
                         .isPresent();
@@ -407,13 +406,13 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     @Override
     public Download download(String name) throws RefusedException {
         BackupArchive archive = catalog.find(name);
-        return new Download(archive, ArchiveCatalog.attempt(() -> catalog.open(archive)));
+        return new Download(archive, Catalog.attempt(() -> catalog.open(archive)));
     }
 
     @Override
     public BackupArchive delete(String name) throws RefusedException {
         BackupArchive archive = catalog.find(name);
-        return ArchiveCatalog.attempt(() -> catalog.delete(archive));
+        return Catalog.attempt(() -> catalog.delete(archive));
     }
 
     @Override

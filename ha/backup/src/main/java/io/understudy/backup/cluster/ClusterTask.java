@@ -2,7 +2,6 @@ package io.understudy.backup.cluster;
 
 import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.archive.Passphrase;
-import io.understudy.backup.catalog.SetCatalog;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
 import io.understudy.node.access.NodeAccess;
@@ -19,8 +18,7 @@ public abstract class ClusterTask {
             NodeAccess node,
             BackupPlanRepository plans,
             ArchiveSource source,
-            ArchiveCatalog catalog,
-            SetCatalog sets,
+            Catalog catalog,
             Repositories repositories,
             LogShipper logs,
             Function<Passphrase, ArchiveKey> keys) {}

@@ -132,7 +132,7 @@ final class RecoveryRequests {
 
     RunSummary restore(RestoreTask.Order order) throws RefusedException {
         InstanceConfiguration instance =
-                ArchiveCatalog.attempt(() -> new Stores(node).instanceOf(order.store()));
+                Catalog.attempt(() -> new Stores(node).instanceOf(order.store()));
         NodeName where =
                 node.active(instance.name())
                         .orElse(
@@ -175,7 +175,7 @@ final class RecoveryRequests {
     private RunSummary replaceHere(Named request) throws RefusedException {
         RestoredDatabases.Kept kept = take(request.name());
         try {
-            ArchiveCatalog.attempt(
+            Catalog.attempt(
                     () -> {
                         ReplaceTask.requireNotElsewhere(node, kept.store().instanceName());
                         return null;
@@ -218,7 +218,7 @@ final class RecoveryRequests {
 
     private RunSummary discardHere(Named request) throws RefusedException {
         RestoredDatabases.Kept kept = take(request.name());
-        return ArchiveCatalog.attempt(
+        return Catalog.attempt(
                 () -> {
                     kept.database().close();
                     return null;
@@ -228,7 +228,7 @@ final class RecoveryRequests {
     RunSummary compare(String instance, String by) throws RefusedException {
         Store first = replicated(instance).get(0);
         NodeName where =
-                ArchiveCatalog.attempt(
+                Catalog.attempt(
                         () ->
                                 node.active(first.instanceName())
                                         .orElseThrow(() -> Stores.notServed(first)));

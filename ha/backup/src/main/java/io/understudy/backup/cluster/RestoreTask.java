@@ -14,7 +14,6 @@ import io.understudy.backup.restore.RestoredDatabase;
 import io.understudy.backup.restore.SavedLog;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
-import io.understudy.backup.set.Manifest;
 import io.understudy.backup.set.SetContent;
 import io.understudy.backup.set.SetId;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
@@ -28,7 +27,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,16 +128,7 @@ public final class RestoreTask extends ClusterTask {
     }
 
     private void fetchSet(Store store) throws IOException, RefusedException {
-        SetCatalog.StoredSet set =
-                context.sets().setsOf(store.instanceName(), store.name()).stream()
-                        .filter(one -> isMeant(one.manifest()))
-                        .max(Comparator.comparing(one -> one.manifest().id()))
-                        .orElseThrow(
-                                () ->
-                                        new BackupException(
-                                                Phrase.of(
-                                                        "backup.no-set", node.node().name(), store),
-                                                Phrase.of("heard.do-choose", store.instance())));
+        SetCatalog.StoredSet set = context.catalog().findSet(store, order.archive());
         SetId id = set.manifest().id();
         part().set(id.text());
         timeOfSet = Optional.of(set.manifest().origin().taken());
@@ -152,13 +141,6 @@ public final class RestoreTask extends ClusterTask {
             content.transferTo(OutputStream.nullOutputStream());
             content.finish();
         }
-    }
-
-    /** A share may also hold the sets of the cluster from which this one was restored. */
-    private boolean isMeant(Manifest set) {
-        return order.archive() == null
-                ? set.origin().generation().equals(Generation.idOf(node))
-                : set.id().text().equals(order.archive());
     }
 
     private void load(Store store, InputStream content, Optional<SavedLog> logs)

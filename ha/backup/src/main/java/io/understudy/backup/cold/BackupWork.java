@@ -4,6 +4,8 @@ import io.understudy.backup.catalog.Destination;
 import io.understudy.backup.cluster.Generation;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
+import io.understudy.backup.set.Manifest;
+import io.understudy.backup.set.SetException;
 import io.understudy.backup.set.SetFolder;
 import io.understudy.backup.set.SetId;
 import io.understudy.backup.set.SetOrigin;
@@ -17,7 +19,8 @@ import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
@@ -109,7 +112,37 @@ record BackupWork(NodeAccess node, Places places, Outcomes outcomes) {
         Retention retention =
                 new Retention(
                         cold.plan().keepSets(), cold.plan().keepFor(), cold.plan().keepBytes());
-        new SetLocation(node, outcomes, cold, folder)
-                .prune(retention, node.wall().instant(), Optional.empty());
+        for (Retention.Held set :
+                retention.toDelete(ownSets(cold, folder), node.wall().instant())) {
+            try {
+                folder.delete(cold.instance(), set.database(), new SetId(set.id()));
+            } catch (SetException e) {
+                // A set that is being written stays.
+                if (e.kind() != SetException.Kind.TAKEN) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private List<Retention.Held> ownSets(Cold cold, SetFolder folder) throws IOException {
+        String generation = Generation.idOf(node);
+        boolean heard = outcomes.learn(cold, folder);
+        List<Retention.Held> sets = new ArrayList<>();
+        for (Cold one : Cold.all(cold.of())) {
+            for (Manifest set : folder.sets(one.instance(), one.name())) {
+                if (set.origin().generation().equals(generation)) {
+                    sets.add(
+                            new Retention.Held(
+                                    set.id().text(),
+                                    one.name(),
+                                    set.origin().taken(),
+                                    set.storedBytes(),
+                                    true,
+                                    outcomes.of(one, folder, set.id(), heard)));
+                }
+            }
+        }
+        return sets;
     }
 }

@@ -1,7 +1,7 @@
 package io.understudy.node.procedure;
 
-import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
+import io.understudy.cluster.configuration.ReplicatedDocument;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.procedure.Rehearsal;
 import io.understudy.core.procedure.RehearsalSchedule;
@@ -9,9 +9,6 @@ import io.understudy.core.procedure.Upgrade;
 import io.understudy.node.face.MajorityWait;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,10 +26,8 @@ public final class ProcedureRepository {
     private static final int KEPT_REHEARSALS = 60;
     private static final int MAX_BYTES = ReplicatedConfiguration.MAXIMUM_BYTES / 2;
 
-    private final ReplicatedConfiguration document;
+    private final ReplicatedDocument<State> document;
     private final String generation;
-    private String parsedText;
-    private State parsed;
 
     /**
      * @param upgrade the running or the last one; null if there is none
@@ -90,25 +85,27 @@ public final class ProcedureRepository {
      * @param generation changes with a restore, which must not resume the upgrade in its backup
      */
     public ProcedureRepository(ReplicatedConfiguration document, String generation) {
-        this.document = document;
+        this.document =
+                new ReplicatedDocument<>(
+                        document, State.class, new State(generation, null, List.of(), List.of()));
         this.generation = generation;
     }
 
     /** Returns what this node has learned, which may be outdated. */
     State read() {
-        return parse(document.current().map(Document::text).orElse(""));
+        return current(document.get());
     }
 
     /** Applies a change to the newest state, and returns the state that a majority has then. */
     State update(UnaryOperator<State> change) throws RefusedException {
-        return parse(
+        return current(
                 MajorityWait.confirmed(
                         document.change(
                                 "understudy",
-                                text -> {
-                                    State before = parse(text);
+                                stored -> {
+                                    State before = current(stored);
                                     State after = change.apply(before);
-                                    return after.equals(before) ? text : format(after);
+                                    return after.equals(before) ? stored : trimmed(after);
                                 }),
                         TIMEOUT));
     }
@@ -120,41 +117,25 @@ public final class ProcedureRepository {
                         .upgrade());
     }
 
-    private synchronized State parse(String text) {
-        if (!text.equals(parsedText)) {
-            try {
-                State stored =
-                        text.isEmpty()
-                                ? new State(generation, null, List.of(), List.of())
-                                : PeerJson.read(text.getBytes(StandardCharsets.UTF_8), State.class);
-                parsed =
-                        stored.generation().equals(generation)
-                                ? stored
-                                : new State(
-                                        generation, null, stored.schedules(), stored.rehearsals());
-                parsedText = text;
-            } catch (IOException e) {
-                throw new UncheckedIOException(
-                        "The state of upgrades and rehearsals cannot be read", e);
-            }
-        }
-        return parsed;
+    private State current(State stored) {
+        return stored.generation().equals(generation)
+                ? stored
+                : new State(generation, null, stored.schedules(), stored.rehearsals());
     }
 
     /** Drops the oldest reports beyond the limits. */
-    private static String format(State state) {
+    private static State trimmed(State state) {
         List<Rehearsal> kept = new ArrayList<>(state.rehearsals());
         while (true) {
-            byte[] json =
-                    PeerJson.write(
-                            new State(
-                                    state.generation(), state.upgrade(), state.schedules(), kept));
+            State smaller = new State(state.generation(), state.upgrade(), state.schedules(), kept);
             int oldest = kept.size() - 1;
             while (oldest > 0 && kept.get(oldest).running()) {
                 oldest--;
             }
-            if (oldest <= 0 || (kept.size() <= KEPT_REHEARSALS && json.length <= MAX_BYTES)) {
-                return new String(json, StandardCharsets.UTF_8);
+            if (oldest <= 0
+                    || (kept.size() <= KEPT_REHEARSALS
+                            && PeerJson.write(smaller).length <= MAX_BYTES)) {
+                return smaller;
             }
             kept.remove(oldest);
         }

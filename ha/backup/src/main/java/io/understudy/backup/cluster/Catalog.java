@@ -1,7 +1,11 @@
 package io.understudy.backup.cluster;
 
 import io.understudy.backup.archive.BackupException;
-import io.understudy.backup.catalog.CatalogEntry;
+import io.understudy.backup.archive.Store;
+import io.understudy.backup.catalog.SetCatalog;
+import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.RepositoryIndex;
+import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
@@ -19,7 +23,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,28 +34,39 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Lists, opens and deletes the archives of all nodes. Names are looked up, never used as paths. */
-final class ArchiveCatalog implements AutoCloseable {
+/**
+ * Finds the archives on the nodes and off site, and the backup sets. Names are looked up, never
+ * used as paths.
+ */
+final class Catalog implements AutoCloseable {
+    private static final PeerEndpoint<Void, BackupArchives> LIST =
+            PeerEndpoint.nodeCall("/cluster-backup/list", Void.class, BackupArchives.class);
+    private static final PeerEndpoint<String, InputStream> READ =
+            PeerEndpoint.stream("/cluster-backup/read", String.class);
+    private static final PeerEndpoint<String, Void> DELETE =
+            PeerEndpoint.nodeCall("/cluster-backup/delete", String.class, Void.class);
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(6);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(4);
 
     private final NodeAccess node;
     private final Peers peers;
     private final BackupPlanRepository plans;
+    private final SetCatalog sets;
 
     /** A share that hangs blocks this thread only. */
     private final ExecutorService disk = Threads.shrinking("understudy-backup-list", 1, 16);
 
-    ArchiveCatalog(NodeAccess node, BackupPlanRepository plans) {
+    Catalog(NodeAccess node, BackupPlanRepository plans, SetCatalog sets) {
+        this.sets = sets;
         this.node = node;
         this.peers = new Peers(node);
         this.plans = plans;
         PeerServer server = node.server();
+        server.handle(LIST, request -> new BackupArchives(own(), List.of(), null));
+        server.handleStream(READ, (request, out) -> Files.copy(ownFile(request.body()), out));
         server.handle(
-                PeerArchives.LIST, request -> new BackupArchives(views(own()), List.of(), null));
-        server.handleStream(
-                PeerArchives.READ, (request, out) -> Files.copy(ownFile(request.body()), out));
-        server.handle(
-                PeerArchives.DELETE,
+                DELETE,
                 request -> {
                     Files.delete(ownFile(request.body()));
                     return null;
@@ -61,20 +75,52 @@ final class ArchiveCatalog implements AutoCloseable {
 
     private Path ownFile(String name) throws IOException {
         return own().stream()
-                .filter(archive -> archive.id().equals(name))
+                .filter(archive -> archive.name().equals(name))
                 .map(archive -> Path.of(archive.path()))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchFileException(name));
     }
 
-    private static List<BackupArchive> views(Collection<CatalogEntry> archives) {
-        return archives.stream().map(ArchiveLocation::view).toList();
+    static List<BackupArchive> offSite(String remote, RepositoryIndex index) {
+        String prefix = remote.matches(".*[:/]") ? remote : remote + "/";
+        return index.newest().stream()
+                .map(one -> view(one, one.node(), prefix + one, index.archives().get(one)))
+                .toList();
     }
 
-    private List<CatalogEntry> own() throws IOException {
+    static BackupArchive view(ArchiveName name, String node, String path, long bytes) {
+        return new BackupArchive(
+                name.toString(),
+                node,
+                path,
+                bytes,
+                RunSummary.seconds(name.created()),
+                name.scheduled());
+    }
+
+    /**
+     * Returns a set of this node. A null ID stands for the newest one that this cluster has made.
+     */
+    SetCatalog.StoredSet findSet(Store store, String id) throws IOException, RefusedException {
+        String generation = Generation.idOf(node);
+        return sets.setsOf(store.instanceName(), store.name()).stream()
+                .filter(
+                        one ->
+                                id == null
+                                        ? one.manifest().origin().generation().equals(generation)
+                                        : one.manifest().id().text().equals(id))
+                .max(Comparator.comparing(one -> one.manifest().id()))
+                .orElseThrow(
+                        () ->
+                                new BackupException(
+                                        Phrase.of("backup.no-set", node.node().name(), store),
+                                        Phrase.of("heard.do-choose", store.instance())));
+    }
+
+    private List<BackupArchive> own() throws IOException {
         BackupPlan plan = plans.plan();
         ArchiveDirectory configured = new ArchiveDirectory(node, plan);
-        List<CatalogEntry> archives =
+        List<BackupArchive> archives =
                 new ArrayList<>(
                         bounded(
                                 () -> {
@@ -112,30 +158,29 @@ final class ArchiveCatalog implements AutoCloseable {
     }
 
     /** An archive on a share is listed once. */
-    BackupArchives list(List<CatalogEntry> offSite) {
-        Map<String, CatalogEntry> archives = new TreeMap<>(Comparator.reverseOrder());
+    BackupArchives list(List<BackupArchive> offSite) {
+        Map<String, BackupArchive> archives = new TreeMap<>(Comparator.reverseOrder());
         List<String> unreachable = new ArrayList<>();
         List<NodeName> nodes = new ArrayList<>(List.of(node.node().name()));
         nodes.addAll(peers.all().keySet());
         for (NodeName name : nodes) {
             try {
-                list(name).forEach(archive -> archives.putIfAbsent(archive.id(), archive));
+                list(name).forEach(archive -> archives.putIfAbsent(archive.name(), archive));
             } catch (IOException e) {
                 unreachable.add(name.value());
             }
         }
-        return new BackupArchives(views(archives.values()), unreachable, views(offSite));
+        return new BackupArchives(List.copyOf(archives.values()), unreachable, offSite);
     }
 
-    private List<CatalogEntry> list(NodeName name) throws IOException {
+    private List<BackupArchive> list(NodeName name) throws IOException {
         return name.equals(node.node().name())
                 ? own()
-                : new PeerArchives(node.client(), name).list();
+                : node.client().ask(name, LIST, null, PEER_TIMEOUT).archives();
     }
 
     BackupArchive find(String name) throws RefusedException {
         return attempt(() -> new ArchiveDirectory(node, plans.plan().local()).list()).stream()
-                .map(ArchiveLocation::view)
                 .filter(archive -> archive.name().equals(name))
                 .findFirst()
                 .or(
@@ -152,19 +197,20 @@ final class ArchiveCatalog implements AutoCloseable {
     }
 
     InputStream open(BackupArchive archive) throws IOException {
-        return location(archive).open(ArchiveLocation.entry(archive));
+        NodeName holder = NodeName.of(archive.node());
+        return holder.equals(node.node().name())
+                ? Files.newInputStream(Path.of(archive.path()))
+                : node.client().open(holder, READ, archive.name(), READ_TIMEOUT);
     }
 
     BackupArchive delete(BackupArchive archive) throws IOException {
-        location(archive).delete(ArchiveLocation.entry(archive));
-        return archive;
-    }
-
-    private ArchiveLocation location(BackupArchive archive) {
         NodeName holder = NodeName.of(archive.node());
-        return holder.equals(node.node().name())
-                ? new ArchiveDirectory(node, plans.plan())
-                : new PeerArchives(node.client(), holder);
+        if (holder.equals(node.node().name())) {
+            Files.deleteIfExists(Path.of(archive.path()));
+        } else {
+            node.client().ask(holder, DELETE, archive.name(), PEER_TIMEOUT);
+        }
+        return archive;
     }
 
     /** File operations for a request. */
