@@ -110,7 +110,14 @@ class ContainerReportsTest {
                         List.of());
         ContainerEngine.Container other =
                 new ContainerEngine.Container(
-                        "1", "old", image, 0, "TERM", true, Stream.ofNullable(mounted).toList());
+                        "1",
+                        "old",
+                        image,
+                        0,
+                        "TERM",
+                        true,
+                        Stream.ofNullable(mounted).toList(),
+                        false);
         assertEquals(expected, ContainerInspector.duplicates(other, service, "same"));
     }
 }
