@@ -19,7 +19,7 @@ public final class ListCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        JsonNode services = node.client(console).get(ServiceCommands.PATH);
+        JsonNode services = node.client(console).get(ServiceCommand.PATH);
         tell(services, () -> show(services));
         return ExitCode.DONE;
     }

@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 
 /** A command about one built-in service. */
 abstract class ServiceCommand extends RemoteCommand {
+    static final String PATH = "/api/v1/services";
 
     private static final List<String> NAMES = List.of("radius", "devices", "licences", "presence");
 
@@ -35,7 +36,7 @@ abstract class ServiceCommand extends RemoteCommand {
     }
 
     final String path() {
-        return ServiceCommands.PATH + "/" + service();
+        return PATH + "/" + service();
     }
 
     final NodeClient client() {

@@ -36,7 +36,7 @@ final class ServiceWait {
         this.console = console;
         this.client = client;
         this.service = service;
-        this.path = ServiceCommands.PATH + "/" + service;
+        this.path = ServiceCommand.PATH + "/" + service;
         this.verbose = verbose;
         this.deadline = System.nanoTime() + limit.toNanos();
     }
