@@ -34,7 +34,10 @@ class LegacyMessagesTest {
         LegacyMessages.texts()
                 .forEach(
                         (key, text) -> {
-                            Phrase current = Phrase.of(key, "v0", "v1", "v2", "v3", "v4", "v5");
+                            Phrase current =
+                                    Phrase.of(
+                                            key, "v0", "v1", "v2", "v3", "v4", "v5", "v6", "v7",
+                                            "v8", "v9");
                             Phrase read = LegacyMessages.parse(text.replaceAll("\\{(\\d)}", "v$1"));
                             assertTrue(current.known(), key);
                             assertEquals(current.toString(), read.toString());

@@ -66,7 +66,7 @@ class ReleaseCopyTest {
                 "release 2\nrelease 1\nrelease 1\n",
                 shell("MEANWHILE='" + upgrade + "' home/bin/understudy node --config x"));
 
-        assertEquals("release 2\n", shell("home/bin/understudy node --config x"));
+        assertEquals("release 2\n", shell("home/bin/understudy node run --config x"));
         assertEquals(shell("cat home/BUILD"), shell("ls -A cache"));
     }
 

@@ -40,7 +40,7 @@ class TokenFaultsTest {
     @Test
     void theFaultQuotesTheNameAndOmitsOwnerRoleAndHash() {
         Fault fault = faults(90, 80).get(0);
-        assertTrue(fault.next().toString().endsWith("token remove 'night job'"));
+        assertTrue(fault.next().toString().endsWith("access tokens remove 'night job'"));
         assertEquals(
                 List.of("night job", "2027-04-01T00:00:00Z", "'night job'"), fault.what().values());
     }

@@ -320,9 +320,4 @@ public final class SetFolder {
         }
         return Files.getFileStore(existing).getUsableSpace();
     }
-
-    /** Returns a set's directory. */
-    public Path path(Manifest set) {
-        return directory(set.origin().instance(), set.origin().database(), set.id()).path();
-    }
 }

@@ -106,7 +106,8 @@ class TwoServersTest {
 
     @Test
     void aMissingFenceDrillIsAWarningAndNoObstacle() {
-        String problem = Phrase.of("heard.arbiter.drill-missing", "fence_ipmilan").toString();
+        String problem =
+                "Fence agent fence_ipmilan has not passed a drill with these options. Run understudy arbiter drill --config FILE on this node.";
         ExplanationView view = serving(together("FENCE", problem, "FENCE"));
         assertEquals(List.of("casting.problem"), keys(view, "casting."));
         assertEquals(List.of("preview.TAKEN_OVER", "preview.STAYS"), keys(view, "preview."));

@@ -61,7 +61,7 @@ class AdoptionKeysTest {
                     engine: mariadb, adopt: /data                            | write an absolute path
                     engine: mariadb, adopt: /srv/db, unit: ../db.service     | the unit's full name
                     engine: mariadb, adopt: /srv/db, withoutStandby: wait    | cannot be rebuilt
-                    engine: postgresql, adopt: /srv/db, copies: true         | cluster-backup schedule
+                    engine: postgresql, adopt: /srv/db, copies: true         | backup schedule
                     engine: postgresql, adopt: /srv/db, settings: {work_mem: 8MB} | own configuration files
                     """)
     void aWrongEntryIsRefusedWithANextStep(String keys, String words) throws IOException {
