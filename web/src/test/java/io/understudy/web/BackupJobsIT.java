@@ -16,6 +16,7 @@ import io.understudy.backup.testing.TestJobs;
 import io.understudy.batch.backup.BackupManager;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.groupfile.ValidationContext;
+import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
@@ -260,11 +261,14 @@ class BackupJobsIT {
     private Replica postgres(NodeAccess node) throws Exception {
         Files.setPosixFilePermissions(directory(), PosixFilePermissions.fromString("rwxr-xr-x"));
         DatabasePlace place =
-                DatabasePlace.offline(
+                new DatabasePlace(
                         NMS,
                         node.groups().get(0).instances().get(0).databases().get(0),
-                        LoopbackNode.ALPHA,
+                        new NodeConfiguration.Member(LoopbackNode.ALPHA, "127.0.0.1"),
+                        Optional::empty,
                         node.data(),
+                        () -> List.of("127.0.0.1"),
+                        List::of,
                         node::derive);
         Children children =
                 new Children(
