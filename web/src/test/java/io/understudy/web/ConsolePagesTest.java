@@ -164,7 +164,7 @@ class ConsolePagesTest {
         assertEquals(
                 List.of(
                         "Overview: index",
-                        "RADIUS:  logins,users,quotas,vouchers,devices",
+                        "RADIUS: logins,users,quotas,vouchers,devices",
                         "Administration: audit"),
                 strings(
                         """
