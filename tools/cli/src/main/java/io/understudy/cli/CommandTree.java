@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ResourceBundle;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -99,7 +98,10 @@ final class CommandTree {
             root.addSubcommand(new ManualCommand(console));
             CommandList.install(root, sections, console.messages());
         }
-        describe(root.getCommandSpec(), root.getCommandName(), console.messages().bundle());
+        describe(
+                root.getCommandSpec(),
+                root.getCommandName(),
+                new Messages(CommandSpec.create(), console.messages().bundle()));
         return root;
     }
 
@@ -116,16 +118,17 @@ final class CommandTree {
     }
 
     /** Sets the help texts, whose keys begin with the command's current path. */
-    private void describe(CommandSpec command, String path, ResourceBundle bundle) {
-        Messages texts = new Messages(CommandSpec.create().name(path.replace(' ', '.')), bundle);
+    private void describe(CommandSpec command, String path, Messages shared) {
+        Messages texts = new HelpTexts(shared, path);
         command.usageMessage().messages(texts);
+        command.argGroups().forEach(group -> group.messages(texts));
         command.args().forEach(argument -> argument.messages(texts));
         for (CommandLine line : command.subcommands().values()) {
             CommandSpec child = line.getCommandSpec();
             describe(
                     child,
                     currentPaths.getOrDefault(child.qualifiedName(), path + " " + child.name()),
-                    bundle);
+                    shared);
         }
     }
 }

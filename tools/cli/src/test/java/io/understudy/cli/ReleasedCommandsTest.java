@@ -47,6 +47,7 @@ class ReleasedCommandsTest {
             assertEquals(Integer.parseInt(fields[1]), spec.exitCodeOnInvalidInput(), line);
             assertTrue(
                     spec.usageMessage().hidden() || spec.usageMessage().header().length > 0, line);
+            assertTrue(command.getUsageMessage().contains("understudy " + fields[0]), line);
             assertArguments(spec, List.of(fields).subList(2, fields.length));
         }
     }

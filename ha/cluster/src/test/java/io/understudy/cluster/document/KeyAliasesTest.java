@@ -13,7 +13,7 @@ class KeyAliasesTest {
             nodes: [alpha, beta]
             instances:
               - name: nms
-                services: [{ name: web, kind: process, start: [/bin/true], %s: move }]
+                services: [{ name: web, kind: process, start: [understudy, radius], %s: move }]
                 databases: [{ name: nms, engine: postgresql, %s: wait }]
             """;
 
@@ -25,7 +25,8 @@ class KeyAliasesTest {
                                 ValidationContext.unknown())
                         .orThrow(),
                 YamlDocument.groups(
-                                GROUP.formatted("manual-stop", "without-standby"),
+                                GROUP.formatted("manual-stop", "without-standby")
+                                        .replace("radius", "service, run, radius"),
                                 ValidationContext.unknown())
                         .orThrow());
     }

@@ -1,5 +1,6 @@
 package io.understudy.cli.help;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -116,6 +117,23 @@ class HelpTest {
     void aHarmlessWordIsNotTakenForOneThatStopsOrDeletes(String noun, String word) {
         assertEquals(ExitCode.USAGE, terminal.run(noun, word));
         assertFalse(terminal.err().matches("(?s).*(stop|remove|release).*"), terminal.err());
+    }
+
+    @Test
+    void theWholeTreeFitsHalfTheHeapOfACommand() throws Exception {
+        Process command =
+                new ProcessBuilder(
+                                System.getProperty("java.home") + "/bin/java",
+                                "-Xmx32m",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                "io.understudy.cli.Main",
+                                "explode")
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(command.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(ExitCode.USAGE, command.waitFor(), output);
     }
 
     private static List<String> names(String pattern, String text) {

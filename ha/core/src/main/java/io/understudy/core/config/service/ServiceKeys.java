@@ -13,12 +13,14 @@ import io.understudy.core.config.parse.ValueType;
 import io.understudy.core.timing.Timers;
 import io.understudy.text.Phrase;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The keys of a service, and the rules for the services of an instance. */
 public final class ServiceKeys {
@@ -61,8 +63,11 @@ public final class ServiceKeys {
                 keys.rare("parameters", ValueType.VARIABLES, Map.of(), s -> s.parameters())
                         .atStart("none", "the agent's parameters");
         List<String> start =
-                keys.rare("start", ValueType.COMMAND, List.of(), s -> s.start())
-                        .atStart("-", "starts a service of kind `process` in the foreground");
+                withReleasedSpelling(
+                        keys.rare("start", ValueType.COMMAND, List.of(), s -> s.start())
+                                .atStart(
+                                        "-",
+                                        "starts a service of kind `process` in the foreground"));
         List<String> stop =
                 keys.rare("stop", ValueType.COMMAND, List.of(), s -> s.stop())
                         .atStart("SIGTERM", "asks such a service to stop");
@@ -238,5 +243,16 @@ public final class ServiceKeys {
                     Phrase.of("circle", String.join(" after ", cycle.get())),
                     Phrase.of("remove-after"));
         }
+    }
+
+    /**
+     * Drops {@code service run} before a built-in service, so that every release recognises and
+     * starts it.
+     */
+    private static List<String> withReleasedSpelling(List<String> command) {
+        int at = Collections.indexOfSubList(command, List.of("service", "run"));
+        return at > 0 && command.get(at - 1).matches("(.*/)?understudy")
+                ? Stream.concat(command.stream().limit(at), command.stream().skip(at + 2L)).toList()
+                : command;
     }
 }
