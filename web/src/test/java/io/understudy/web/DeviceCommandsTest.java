@@ -146,7 +146,7 @@ class DeviceCommandsTest {
 
     @Test
     void wrongInputAndUnfinishedJobsHaveTheirExitCodes() {
-        assertContains(command.run(2, "", "devices"), "--config");
+        assertContains(command.run(2, "", "devices"), "COMMAND");
         command.run(2, "", "devices push --yes");
         command.run(2, "", "devices check floor-1 --group office");
         command.run(2, "", "devices check --wait soon");
