@@ -89,9 +89,13 @@ public record BuiltDistribution(Path home, Jdk jdk) {
                     List.of(
                             "-XX:ThreadPriorityPolicy=1",
                             "-XX:CompilerThreadPriority=0",
-                            "-XX:JavaPriority10_To_OSPriority=-15",
-                            "-XX:JavaPriority9_To_OSPriority=-10",
                             "-Dunderstudy.urgent=true"));
+            if (jdk.feature() >= 25) {
+                command.addAll(
+                        List.of(
+                                "-XX:JavaPriority10_To_OSPriority=-15",
+                                "-XX:JavaPriority9_To_OSPriority=-10"));
+            }
         }
         Path archive = home.resolve("cache/command-" + jdk.version() + ".jsa");
         if (Files.exists(archive)) {

@@ -56,12 +56,16 @@ record ServerCommand(NodeSetup setup, Distribution distribution) {
      */
     private static final List<String> URGENT =
             Boolean.getBoolean("understudy.urgent")
-                    ? List.of(
-                            "-XX:ThreadPriorityPolicy=1",
-                            "-XX:CompilerThreadPriority=0",
-                            "-XX:JavaPriority10_To_OSPriority=-15",
-                            "-XX:JavaPriority9_To_OSPriority=-10")
+                    ? List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=0")
                     : List.of();
+
+    /** Raises those threads further. Java 17 does not start with these values. */
+    private static final List<String> MORE_URGENT =
+            URGENT.isEmpty() || Runtime.version().feature() < 25
+                    ? List.of()
+                    : List.of(
+                            "-XX:JavaPriority10_To_OSPriority=-15",
+                            "-XX:JavaPriority9_To_OSPriority=-10");
 
     /**
      * Once a second all threads would stand still to look whether there is something to tidy up,
@@ -123,6 +127,7 @@ record ServerCommand(NodeSetup setup, Distribution distribution) {
         List<String> options = new ArrayList<>(COMMON_POOL);
         options.addAll(CALM);
         options.addAll(URGENT);
+        options.addAll(MORE_URGENT);
         options.add(JavaRuntime.launchOption());
         options.addAll(
                 List.of(
