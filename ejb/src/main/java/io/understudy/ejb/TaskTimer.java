@@ -1,69 +1,49 @@
 package io.understudy.ejb;
 
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
 import jakarta.ejb.EJB;
-import jakarta.ejb.SessionContext;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
-import jakarta.ejb.Timeout;
-import jakarta.ejb.Timer;
-import jakarta.ejb.TimerConfig;
-import jakarta.ejb.TimerService;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
-/** Drives the node's task scheduler. */
+/** Drives the node's task scheduler. Decision 0062 says why this is no EJB timer. */
 @Singleton
 @Startup
 @DependsOn("RecoveryManager")
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class TaskTimer {
-    private static final long INTERVAL_MILLIS = 2_000;
-    private static final Duration SILENCE_LIMIT = Duration.ofSeconds(30);
+    private static final long INTERVAL_SECONDS = 2;
 
     @EJB private RunningNode source;
-    @Resource private SessionContext context;
-    private final AtomicBoolean fired = new AtomicBoolean();
+    @Resource private ManagedScheduledExecutorService executor;
+    private volatile Optional<Future<?>> timer = Optional.empty();
 
     @PostConstruct
     void start() {
-        TaskTimer self = context.getBusinessObject(TaskTimer.class);
-        source.access()
-                .ifPresent(
-                        node ->
-                                node.checks()
-                                        .register(
-                                                "task-timer",
-                                                SILENCE_LIMIT,
-                                                () -> {
-                                                    self.ensureTimer();
-                                                    return List.of();
-                                                }));
+        timer =
+                source.access()
+                        .map(
+                                node ->
+                                        executor.scheduleWithFixedDelay(
+                                                node.tasks()::tick,
+                                                INTERVAL_SECONDS,
+                                                INTERVAL_SECONDS,
+                                                TimeUnit.SECONDS));
     }
 
-    /**
-     * Creates the timer, or replaces a silent one: the container's timers stall when the clock is
-     * set back.
-     */
-    public void ensureTimer() {
-        if (!fired.getAndSet(false)) {
-            TimerService timers = context.getTimerService();
-            timers.getTimers().forEach(Timer::cancel);
-            timers.createIntervalTimer(0, INTERVAL_MILLIS, new TimerConfig(null, false));
-        }
-    }
-
-    @Timeout
-    void tick() {
-        fired.set(true);
-        source.access().ifPresent(node -> node.tasks().tick());
+    @PreDestroy
+    void stop() {
+        timer.ifPresent(running -> running.cancel(false));
     }
 }
