@@ -315,7 +315,11 @@ final class BareHosts implements AutoCloseable {
         if (!hasFolders(checkout)) {
             return page(checkout, CLUSTER_PAGE);
         }
-        return section(checkout, CLUSTER_PAGE, "With a witness")
+        String witness = section(checkout, CLUSTER_PAGE, "With a witness");
+        String common = section(checkout, CLUSTER_PAGE, "Without a witness");
+        // The manual of 1.0.0 repeats steps 1 and 2.
+        return (witness.contains("**1.") ? "" : common.substring(0, common.indexOf("**3.")))
+                + witness
                 + section(checkout, CLUSTER_PAGE, "Apply a group")
                 + section(checkout, CLUSTER_PAGE, "Test a switchover");
     }
