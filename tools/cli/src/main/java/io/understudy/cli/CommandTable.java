@@ -112,7 +112,7 @@ final class CommandTable {
         }
         tree.add("explain", ExplainCommand::new);
         tree.add("events", EventsCommand::new);
-        tree.add("alerts", NoticeCommands::create, "notices");
+        tree.add("alerts", NoticeCommands::new, "notices");
         failover(tree);
         setup(tree);
         administration(tree);
@@ -134,7 +134,7 @@ final class CommandTable {
         tree.add("instance history", MovesCommand::new, "moves");
         tree.add("instance rehearse", RehearseCommands::create, "rehearse");
         tree.add("instance publish", PublishCheckCommand::group, "publish");
-        tree.add("instance split", SplitCommands::create, "split");
+        tree.add("instance split", SplitCommands::new, "split");
         tree.add("instance replay", ReplayCommand::new, "replay");
         tree.add("instance sync-files", FileSyncCommand::new, "files sync");
     }
@@ -184,7 +184,7 @@ final class CommandTable {
         tree.add("access tokens", PeopleCommands::tokens, "people token");
         tree.add("access ldap", PeopleCommands::ldap, "people directory");
         tree.add("access oidc", PeopleCommands::oidc, "people provider");
-        tree.add("access certificates", CertificateCommands::create, "certificates");
+        tree.add("access certificates", CertificateCommands::new, "certificates");
         tree.add("access ca", AuthorityCommand::new, "authority");
         tree.add("access trust", LoginCommand::new, "login");
         tree.add("access audit", AuditCommand::new, "audit");
