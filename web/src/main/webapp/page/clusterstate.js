@@ -11,7 +11,7 @@ import { number, said, t } from "./text.js";
 
 /**
  * @typedef {{ name: string, role: string, address: string, contact: string, removed: boolean }} Member
- * @typedef {{ cluster: string, node: string, members: Member[] }} Cluster
+ * @typedef {{ cluster: string, node: string, members: Member[], protection?: { splits?: string[] } }} Cluster
  * @typedef {{ cluster: Cluster, others: unknown[] }} Overview
  */
 
@@ -107,6 +107,7 @@ export function showClusterState() {
   const seconds = silentSince === null || !isSignedIn() ? 0 : Math.round((Date.now() - silentSince) / 1000);
   const silent = seconds >= SILENT_SECONDS;
   const worst = known ? clusterAlarm(known.cluster) ?? assess(known.cluster)[0] : undefined;
+  document.body.classList.toggle("has-split", Boolean(known?.cluster.protection?.splits?.length));
   const { cluster, node } = known?.cluster ?? identity;
   morph(document.getElementById("cluster-state"), h("div", { id: "cluster-state" },
     isSignedIn() && cluster && h("span", { class: "where" },

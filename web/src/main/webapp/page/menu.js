@@ -16,12 +16,23 @@ function icon(outline) {
   return image;
 }
 
+const places = GROUPS.flatMap((group) => group.places);
+const parent = places.find((place) => place.page === PAGE)?.under;
+const children = places.filter((place) => place.under === (parent ?? PAGE));
+const tabs = children.some((place) => place.tab);
+const related = (tabs ? [places.find((place) => place.page === children[0].under), ...children] : parent ? [] : children).map((place) => ({
+  place, link: h("a", { class: !tabs && "button", href: `${ROOT}${place.page}.html`, "aria-current": place.page === PAGE && "page" }),
+}));
+if (related.length > 0) {
+  document.getElementById("page-head").append(h("div", { id: "related", class: tabs && "tabs" }, related.map((way) => way.link)));
+}
+
 const groups = GROUPS.map((group, index) => {
   const label = h("span", { id: `menu-group-${index}` });
-  const ways = group.places.map((place) => ({
+  const ways = group.places.filter((place) => !place.under).map((place) => ({
     place, link: h("a", {
       id: place.id ?? place.page.split("/").pop(), href: `${ROOT}${place.page}.html`,
-      "aria-current": place.page === PAGE ? "page" : place.detail === PAGE && "true",
+      "aria-current": place.page === PAGE ? "page" : (place.detail === PAGE || place.page === parent) && "true",
     }),
   }));
   const box = h("div", { role: "group", "aria-labelledby": label.id }, h("p", {}, icon(group.icon), label), ways.map((way) => way.link));
@@ -57,15 +68,15 @@ export function showMenu(signedIn, may, parts) {
   menu.setAttribute("aria-label", t("page.menu"));
   opener.hidden = !signedIn;
   opener.textContent = t("page.menu");
+  for (const { place, link } of [...groups.flatMap((group) => group.ways), ...related]) {
+    link.hidden = place.needs !== undefined && !may(place.needs) || place.part !== undefined && !parts.includes(place.part);
+    link.textContent = t(place.title);
+  }
+  for (const place of places.filter((one) => one.page === PAGE)) {
+    document.getElementById("name").textContent = t(place.title);
+  }
   for (const { title, label, ways, box } of groups) {
     label.textContent = t(title);
-    for (const { place, link } of ways) {
-      link.hidden = place.needs !== undefined && !may(place.needs) || place.part !== undefined && !parts.includes(place.part);
-      link.textContent = t(place.title);
-      if (place.page === PAGE) {
-        document.getElementById("name").textContent = t(place.title);
-      }
-    }
     box.hidden = ways.every((way) => way.link.hidden);
   }
   const current = menu.querySelector("[aria-current]");

@@ -2,6 +2,7 @@
 // without .html, `title` a key of the texts, and without the permission `needs` nobody is shown the line. Pages of a
 // part that runs beside the node are in a folder of its own, and are shown where that part runs.
 // The link has the name of the file as its ID, unless `id` gives another. `detail` is a page that is reached from this one.
+// A page `under` another is not in the menu, but a button on that page, or with `tab` a tab beside it.
 // A group's `icon` is an SVG path on a grid of 16 by 16.
 
 export const GROUPS = [
@@ -21,12 +22,12 @@ export const GROUPS = [
     { page: "services", id: "built-in-services", title: "services.title", needs: "cluster.read" },
     { page: "configuration", title: "configuration.title", needs: "configuration.read" },
     { page: "timers", title: "timers.title", needs: "cluster.read" },
-    { page: "pairing", title: "pairing.title", needs: "group.pair" },
-    { page: "protect", title: "protect.menu", needs: "configuration.commands" },
+    { page: "pairing", title: "pairing.title", needs: "group.pair", under: "members" },
+    { page: "protect", title: "protect.menu", needs: "configuration.commands", under: "services" },
   ] },
   { title: "nav.data", icon: "M1.5 2.5h13v3h-13zM2.5 5.5v8h11v-8M6.5 8.5h3", places: [
     { page: "cluster-backup", title: "clusterbackup.title", needs: "cluster.read" },
-    { page: "copies", title: "copies.page", needs: "cluster.read" },
+    { page: "copies", title: "copies.page", needs: "cluster.read", under: "cluster-backup", tab: true },
     { page: "splits", title: "split.title", needs: "cluster.read" },
   ] },
   { title: "nav.aaa", icon: "M8 1.5l5.5 2v4c0 3.5-2.5 6-5.5 7c-3-1-5.5-3.5-5.5-7v-4zM5.5 8l2 2l3-4", places: [

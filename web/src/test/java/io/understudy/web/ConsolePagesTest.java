@@ -175,6 +175,17 @@ class ConsolePagesTest {
     }
 
     @Test
+    void relatedPagesAreButtonsOrTabsAndSplitDataIsNotListedWithoutASplit() throws Exception {
+        user.visit("members.html");
+        user.sees("#related a.button[href='/pairing.html']", "Pairing");
+        assertFalse(shown("#splits"));
+        user.visit("copies.html");
+        user.sees("#related [aria-current]", "Cold standby");
+        user.sees("#menu [aria-current]", "Backups");
+        browser.look("backup-tabs");
+    }
+
+    @Test
     void pageShowsAnOutageAndLinksToThePeerOfASilentNode() throws Exception {
         server.node.members = Pair.members("GONE");
         server.node.groups = Pair.group(Pair.instance("nms", null, "ALARM", "nobody-serves"));
