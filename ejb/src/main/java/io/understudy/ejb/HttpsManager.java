@@ -4,9 +4,8 @@ import io.understudy.access.api.Certificates;
 import io.understudy.access.https.HttpsListener;
 import io.understudy.access.https.HttpsSupervisor;
 import io.understudy.core.config.node.NodeConfiguration.PlainHttp;
-import io.understudy.ejb.grid.ClusterJobs;
-import io.understudy.ejb.grid.WaitingJobLock;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.task.ClusterJobs;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.ejb.ConcurrencyManagement;
@@ -57,7 +56,7 @@ public class HttpsManager implements ConsoleHttps {
                     "https.port has no effect: HTTPS needs Payara Micro");
             return;
         }
-        HttpsSupervisor made = new HttpsSupervisor(node, listener.get(), new WaitingJobLock(jobs));
+        HttpsSupervisor made = new HttpsSupervisor(node, listener.get(), jobs);
         made.start();
         keeper = made;
     }

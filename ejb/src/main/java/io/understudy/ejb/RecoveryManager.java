@@ -3,14 +3,13 @@ package io.understudy.ejb;
 import io.understudy.access.AccessRuntime;
 import io.understudy.access.api.AccessServices;
 import io.understudy.cluster.log.LogSanitizer;
-import io.understudy.ejb.grid.ClusterJobs;
 import io.understudy.ejb.grid.DataGrid;
 import io.understudy.ejb.grid.GridStatus;
-import io.understudy.ejb.grid.WaitingJobLock;
 import io.understudy.host.log.QueuedHandler;
 import io.understudy.node.NodeRuntime;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.Node;
+import io.understudy.node.task.ClusterJobs;
 import io.understudy.os.threads.Threads;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -83,7 +82,7 @@ public class RecoveryManager implements RunningNode {
                             Path.of(System.getProperty(DATA)),
                             Path.of(System.getProperty(SECRET)),
                             this::exit);
-            accessRuntime = new AccessRuntime(runtime.access(), new WaitingJobLock(jobs));
+            accessRuntime = new AccessRuntime(runtime.access(), jobs);
             Optional.ofNullable(System.getProperty(GRID))
                     .ifPresent(settings -> join(Path.of(settings), runtime.access()));
         } catch (IOException | RuntimeException e) {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.HazelcastView;
-import io.understudy.ejb.grid.JobHandle;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.node.task.JobHandle;
 import io.understudy.text.Phrase;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.FakeHosts;

@@ -1,34 +1,28 @@
 package io.understudy.web;
 
 import io.understudy.access.api.AccessServices;
-import io.understudy.access.api.Certificates;
-import io.understudy.alerts.api.Alerts;
-import io.understudy.backup.api.CopyControl;
 import io.understudy.cluster.tls.CertificateWriter;
 import io.understudy.core.node.NodeName;
-import io.understudy.ejb.grid.ClusterJobs;
 import io.understudy.ejb.grid.GridStatus;
 import io.understudy.ejb.management.BeanContainer;
 import io.understudy.ejb.management.ClassPathScanner;
 import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.node.face.Node;
+import io.understudy.node.task.ClusterJobs;
 import io.understudy.web.audit.AuditFilter;
 import io.understudy.web.audit.OperationMonitor;
-import io.understudy.web.backup.ClusterBackupSource;
 import io.understudy.web.backup.FakeClusterBackups;
-import io.understudy.web.copy.CopySource;
 import io.understudy.web.copy.FakeCopyControl;
 import io.understudy.web.event.EventStream;
 import io.understudy.web.event.EventWaiters;
-import io.understudy.web.https.CertificateSource;
 import io.understudy.web.https.FakeCertificates;
 import io.understudy.web.json.BodyLimit;
 import io.understudy.web.json.JsonBody;
 import io.understudy.web.manual.ManualServlet;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.node.RememberingNode;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.notice.FakeNotices;
-import io.understudy.web.notice.NoticeSource;
 import io.understudy.web.part.NulCharacterFilter;
 import io.understudy.web.problem.ProblemMapper;
 import io.understudy.web.security.AccessFilter;
@@ -37,8 +31,8 @@ import io.understudy.web.security.AdminToken;
 import io.understudy.web.security.FailedAttempts;
 import io.understudy.web.security.SecurityHeaders;
 import io.understudy.web.services.FakeServices;
-import io.understudy.web.services.ServiceSource;
 import io.understudy.web.text.TextCompression;
+import jakarta.enterprise.inject.Instance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -59,6 +53,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -160,11 +155,8 @@ final class RestServer implements AutoCloseable {
                     @Override
                     protected void configure() {
                         bind(new FixedSource(node)).to(NodeSource.class);
-                        bind(new FixedCopies(copies)).to(CopySource.class);
-                        bind(new FixedCertificates(certificates)).to(CertificateSource.class);
-                        bind(new FixedNotices(notices)).to(NoticeSource.class);
-                        bind(backups.source()).to(ClusterBackupSource.class);
-                        bind(services.source()).to(ServiceSource.class);
+                        bind(new FixedSubsystems(copies, certificates, notices, backups, services))
+                                .to(Subsystems.class);
                         // Plain objects, so that the status needs no bean container.
                         bind(grid).to(GridStatus.class);
                         bind(jobs).to(ClusterJobs.class);
@@ -355,45 +347,18 @@ final class RestServer implements AutoCloseable {
         }
     }
 
-    private static final class FixedCertificates extends CertificateSource {
+    private static final class FixedSubsystems extends Subsystems {
 
-        private final FakeCertificates certificates;
+        private final List<Object> all;
 
-        private FixedCertificates(FakeCertificates certificates) {
-            this.certificates = certificates;
+        private FixedSubsystems(Object... all) {
+            this.all = List.of(all);
         }
 
         @Override
-        protected Optional<Certificates> ifPresent() {
-            return Optional.of(certificates);
-        }
-    }
-
-    private static final class FixedNotices extends NoticeSource {
-
-        private final FakeNotices notices;
-
-        private FixedNotices(FakeNotices notices) {
-            this.notices = notices;
-        }
-
-        @Override
-        public Optional<Alerts> ifPresent() {
-            return Optional.of(notices);
-        }
-    }
-
-    private static final class FixedCopies extends CopySource {
-
-        private final CopyControl copies;
-
-        private FixedCopies(CopyControl copies) {
-            this.copies = copies;
-        }
-
-        @Override
-        public Optional<CopyControl> ifPresent() {
-            return Optional.of(copies);
+        protected <B, T> Optional<T> find(
+                Class<T> type, Instance<B> bean, Function<B, Optional<T>> getter) {
+            return all.stream().filter(type::isInstance).map(type::cast).findFirst();
         }
     }
 }

@@ -11,8 +11,8 @@ import io.understudy.backup.run.JobLauncher;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.ejb.RecoveryManager;
 import io.understudy.ejb.RunningNode;
-import io.understudy.ejb.grid.ClusterJobs;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.task.ClusterJobs;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -75,9 +75,7 @@ public class BackupManager implements BackupProvider {
                 contexts.createContextualProxy((Executor) Runnable::run, Executor.class);
         JobPlatform jobs =
                 new JobPlatform(
-                        launcher,
-                        new GridJobLocks(locks),
-                        task -> threads.execute(() -> inContext.execute(task)));
+                        launcher, locks, task -> threads.execute(() -> inContext.execute(task)));
         ColdBackupService cold = new ColdBackupService(node, jobs);
         BackupService opened =
                 new BackupService(

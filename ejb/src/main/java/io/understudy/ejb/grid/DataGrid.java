@@ -9,6 +9,7 @@ import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.task.ClusterJobs;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.understudy.ejb.imports;
 
-import io.understudy.ejb.grid.ClusterJobs;
-import io.understudy.ejb.grid.JobHandle;
 import io.understudy.ejb.management.BuiltInService;
+import io.understudy.node.task.ClusterJobs;
+import io.understudy.node.task.JobHandle;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import jakarta.annotation.PreDestroy;

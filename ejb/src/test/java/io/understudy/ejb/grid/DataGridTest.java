@@ -9,6 +9,8 @@ import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.Secret;
+import io.understudy.node.task.JobHandle;
+import io.understudy.node.task.RunningJob;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ServerSocket;

@@ -7,6 +7,7 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.HazelcastView;
+import io.understudy.node.task.ClusterJobs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.understudy.ejb.grid.ClusterJobs;
-import io.understudy.ejb.grid.JobHandle;
 import io.understudy.ejb.management.BeanContainer;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.ServiceFixture;
+import io.understudy.node.task.ClusterJobs;
+import io.understudy.node.task.JobHandle;
 import io.understudy.part.control.ServiceDescriptor;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;

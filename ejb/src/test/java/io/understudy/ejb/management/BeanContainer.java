@@ -1,5 +1,6 @@
 package io.understudy.ejb.management;
 
+import io.understudy.node.task.ClusterJobs;
 import jakarta.annotation.Priority;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -36,8 +37,7 @@ public final class BeanContainer implements AutoCloseable {
     private static final List<Class<? extends Annotation>> BEAN_ANNOTATIONS =
             List.of(Stateless.class, ApplicationScoped.class, Dependent.class, Interceptor.class);
     private static final List<Class<?>> BEANS =
-            beansIn(
-                    "io/understudy/ejb/(management|imports|aaa|devices|licences|presence)/.*|.*/grid/ClusterJobs.class");
+            beansIn("io/understudy/ejb/(management|imports|aaa|devices|licences|presence)/.*");
 
     private final LocalPersistenceUnits units = new LocalPersistenceUnits();
     private final WeldContainer container;
@@ -138,7 +138,7 @@ public final class BeanContainer implements AutoCloseable {
             Class<?> type = event.getAnnotatedType().getJavaClass();
             if (type == JtaPersistenceUnits.class
                     || type == ServiceRegistry.class
-                    || type == ClockProducer.class) {
+                    || type == PlainBeans.class) {
                 event.veto();
             } else if (type.isAnnotationPresent(Stateless.class)) {
                 event.configureAnnotatedType()
@@ -148,6 +148,8 @@ public final class BeanContainer implements AutoCloseable {
         }
 
         void addBeans(@Observes AfterBeanDiscovery event) {
+            ClusterJobs jobs = new ClusterJobs();
+            event.addBean().types(ClusterJobs.class).createWith(any -> jobs);
             event.addBean().types(Clock.class).createWith(context -> clock);
             event.addBean().types(PersistenceUnits.class).createWith(context -> units);
             event.addBean().types(ServiceRegistry.class).createWith(context -> registry(run));

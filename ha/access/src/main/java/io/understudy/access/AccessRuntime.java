@@ -9,7 +9,7 @@ import io.understudy.access.api.AccessServices;
 import io.understudy.access.audit.AuditTrail;
 import io.understudy.host.thread.CommonBeat;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.node.access.WorkLock;
+import io.understudy.node.task.ClusterJobs;
 import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public final class AccessRuntime implements AutoCloseable {
      *
      * @param lock keeps two nodes from warning about the same expiring token
      */
-    public AccessRuntime(NodeAccess node, WorkLock lock) {
+    public AccessRuntime(NodeAccess node, ClusterJobs lock) {
         AccountRegistryRepository registry =
                 new AccountRegistryRepository(
                         node.accounts()::current,

@@ -7,14 +7,15 @@ import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.PastImport;
 import io.understudy.part.view.SheetReport;
 import io.understudy.web.imports.Imports;
+import io.understudy.web.imports.SheetOptions;
 import io.understudy.web.json.TakesFile;
-import io.understudy.web.part.SheetOptions;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -57,11 +58,7 @@ public class RadiusImportResource {
             InputStream file,
             @Parameter(description = "users or devices") @QueryParam("kind") String kind,
             @Parameter(description = "true for a preview") @QueryParam("dryRun") String dryRun,
-            @Parameter(description = "Such as GB18030; detected if omitted") @QueryParam("encoding")
-                    String encoding,
-            @Parameter(description = SheetOptions.COLUMNS) @QueryParam("columns") String columns,
-            @Parameter(description = SheetOptions.HEADING_ROW) @QueryParam("headingRow")
-                    String headingRow,
+            @BeanParam SheetOptions options,
             @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language,
             @Context SecurityContext caller,
             @Context HttpServletRequest request)
@@ -74,7 +71,7 @@ public class RadiusImportResource {
                 BuiltInService.AAA,
                 kind,
                 file,
-                new SheetOptions(encoding, columns, headingRow),
+                options,
                 language,
                 plan ? "" : Caller.of(caller).getName(),
                 request);

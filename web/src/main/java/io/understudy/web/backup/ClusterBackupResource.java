@@ -15,6 +15,7 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Asked;
 import io.understudy.web.security.Caller;
@@ -54,7 +55,7 @@ public class ClusterBackupResource {
     private static final String NO_ARCHIVE = "No reachable node has this archive";
     private static final String BAD_PASSPHRASE = "The passphrase is missing or too short";
 
-    @Inject private ClusterBackupSource source;
+    @Inject private Subsystems source;
 
     /**
      * The passphrase for one job.

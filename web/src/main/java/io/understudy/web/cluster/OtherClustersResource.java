@@ -8,10 +8,10 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Asked;
 import io.understudy.web.security.Needs;
-import io.understudy.web.services.ServiceSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,7 +41,7 @@ public class OtherClustersResource {
     public record ClusterTokenRequest(String token) {}
 
     @Inject private NodeSource source;
-    @Inject private ServiceSource services;
+    @Inject private Subsystems services;
 
     /** Returns the latest results. */
     @GET

@@ -13,6 +13,7 @@ import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditAction;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.node.NodeSource;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
@@ -50,7 +51,7 @@ public class CopyResource {
             Set.of(CopyRequest.Kind.RESTORE, CopyRequest.Kind.BACK);
 
     @Inject private NodeSource nodes;
-    @Inject private CopySource source;
+    @Inject private Subsystems source;
 
     /** Answers with how the copies are on both nodes. */
     @GET

@@ -8,14 +8,15 @@ import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.PastImport;
 import io.understudy.part.view.SheetReport;
 import io.understudy.web.imports.Imports;
+import io.understudy.web.imports.SheetOptions;
 import io.understudy.web.json.TakesFile;
-import io.understudy.web.part.SheetOptions;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -55,11 +56,7 @@ public class DeviceImportResource {
             InputStream file,
             @Parameter(description = "true previews the changes") @QueryParam("dryRun")
                     String dryRun,
-            @Parameter(description = "Such as GB18030; detected if omitted") @QueryParam("encoding")
-                    String encoding,
-            @Parameter(description = SheetOptions.COLUMNS) @QueryParam("columns") String columns,
-            @Parameter(description = SheetOptions.HEADING_ROW) @QueryParam("headingRow")
-                    String headingRow,
+            @BeanParam SheetOptions options,
             @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language,
             @Context SecurityContext caller,
             @Context HttpServletRequest request)
@@ -68,7 +65,7 @@ public class DeviceImportResource {
                 BuiltInService.DEVICES,
                 InventoryImportTarget.KIND,
                 file,
-                new SheetOptions(encoding, columns, headingRow),
+                options,
                 language,
                 Malformed.flag("dryRun", dryRun) ? "" : Caller.of(caller).getName(),
                 request);

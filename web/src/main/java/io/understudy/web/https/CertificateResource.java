@@ -6,6 +6,7 @@ import io.understudy.core.view.InstalledView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Asked;
 import io.understudy.web.security.Needs;
@@ -32,7 +33,7 @@ public class CertificateResource {
 
     private static final String CHANGE = "certificates.change";
 
-    @Inject private CertificateSource source;
+    @Inject private Subsystems source;
 
     /**
      * A certificate of one's own.

@@ -10,7 +10,6 @@ import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.PastImport;
 import io.understudy.part.view.SheetReport;
 import io.understudy.web.audit.AuditNote;
-import io.understudy.web.part.SheetOptions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -85,11 +84,11 @@ public class Imports {
             String kind, SheetOptions options, String languages, String who) {
         return new ImportRequest(
                 requireNonNullElse(kind, ""),
-                requireNonNullElse(options.encoding(), ""),
+                requireNonNullElse(options.encoding, ""),
                 requireNonNullElse(languages, "").split("[,;]", 2)[0],
                 who,
-                requireNonNullElse(options.columns(), ""),
-                requireNonNullElse(options.headingRow(), ""));
+                requireNonNullElse(options.columns, ""),
+                requireNonNullElse(options.headingRow, ""));
     }
 
     private static AuditNote.Completion outcome(ImportJob job, ImportJob.Result result) {

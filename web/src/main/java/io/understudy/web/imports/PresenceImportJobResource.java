@@ -5,13 +5,13 @@ import io.understudy.ejb.management.BuiltInService;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.web.json.TakesFile;
-import io.understudy.web.part.SheetOptions;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -53,14 +53,9 @@ public class PresenceImportJobResource {
     public Response start(
             InputStream file,
             @Parameter(description = "true: preview only") @QueryParam("dryRun") String dryRun,
-            @Parameter(description = "Such as GB18030; detected by default") @QueryParam("encoding")
-                    String encoding,
-            @Parameter(description = SheetOptions.COLUMNS) @QueryParam("columns") String columns,
-            @Parameter(description = SheetOptions.HEADING_ROW) @QueryParam("headingRow")
-                    String headingRow)
+            @BeanParam SheetOptions options)
             throws RefusedException, ServiceException {
         String who = Malformed.flag("dryRun", dryRun) ? "" : Caller.of(security).getName();
-        SheetOptions options = new SheetOptions(encoding, columns, headingRow);
         return imports.start(BuiltInService.PRESENCE, "users", file, options, who, request);
     }
 

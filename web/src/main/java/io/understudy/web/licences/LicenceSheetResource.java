@@ -8,15 +8,16 @@ import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.PastImport;
 import io.understudy.part.view.SheetReport;
 import io.understudy.web.imports.Imports;
+import io.understudy.web.imports.SheetOptions;
 import io.understudy.web.json.TakesFile;
 import io.understudy.web.part.CsvExport;
-import io.understudy.web.part.SheetOptions;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -67,15 +68,10 @@ public class LicenceSheetResource {
                     String kind,
             @Parameter(description = "true: only preview the changes") @QueryParam("dryRun")
                     String dryRun,
-            @Parameter(description = "Like GB18030; default: detected") @QueryParam("encoding")
-                    String encoding,
-            @Parameter(description = SheetOptions.COLUMNS) @QueryParam("columns") String columns,
-            @Parameter(description = SheetOptions.HEADING_ROW) @QueryParam("headingRow")
-                    String headingRow,
+            @BeanParam SheetOptions options,
             @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language)
             throws RefusedException, ServiceException {
         String who = Malformed.flag("dryRun", dryRun) ? "" : Caller.of(security).getName();
-        SheetOptions options = new SheetOptions(encoding, columns, headingRow);
         return imports.run(BuiltInService.LICENCES, kind, file, options, language, who, request);
     }
 

@@ -1,7 +1,7 @@
 package io.understudy.web.member;
 
-import io.understudy.ejb.grid.ClusterJobs;
-import io.understudy.ejb.grid.RunningJob;
+import io.understudy.node.task.ClusterJobs;
+import io.understudy.node.task.RunningJob;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

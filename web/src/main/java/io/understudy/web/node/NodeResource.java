@@ -5,7 +5,6 @@ import io.understudy.node.face.Readiness;
 import io.understudy.node.face.RefusedException;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.NodeStopProbe;
-import io.understudy.web.notice.NoticeSource;
 import io.understudy.web.security.AccessGate;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
@@ -33,7 +32,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 public class NodeResource {
 
     @Inject private NodeSource source;
-    @Inject private NoticeSource alerts;
+    @Inject private Subsystems alerts;
     @Inject private AccessGate gate;
 
     /** Returns what /health answers, with the words that are not for everybody. */
@@ -70,7 +69,7 @@ public class NodeResource {
         return ServerInfoDetails.add(
                 source.node().infos().serverInfo(),
                 gate.activeSessions(),
-                alerts.ifPresent(),
+                alerts.alertsIfPresent(),
                 Caller.of(caller));
     }
 

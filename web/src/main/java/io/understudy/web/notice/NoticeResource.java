@@ -8,6 +8,7 @@ import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
@@ -46,7 +47,7 @@ public class NoticeResource {
 
     private static final Pattern TAG = Pattern.compile("\"([^\"]+)\"");
 
-    @Inject private NoticeSource source;
+    @Inject private Subsystems source;
     @Context private SecurityContext caller;
     @Context private HttpServletRequest request;
 

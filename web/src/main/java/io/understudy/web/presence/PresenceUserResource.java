@@ -12,10 +12,10 @@ import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.PastImport;
 import io.understudy.part.view.SheetReport;
 import io.understudy.web.imports.Imports;
+import io.understudy.web.imports.SheetOptions;
 import io.understudy.web.json.TakesFile;
 import io.understudy.web.part.CsvExport;
 import io.understudy.web.part.PageSize;
-import io.understudy.web.part.SheetOptions;
 import io.understudy.web.part.SortParameter;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
@@ -23,6 +23,7 @@ import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -131,22 +132,11 @@ public class PresenceUserResource {
             InputStream file,
             @Parameter(description = "true: only say what would change") @QueryParam("dryRun")
                     String dryRun,
-            @Parameter(description = "Like GB18030; left out: found out") @QueryParam("encoding")
-                    String encoding,
-            @Parameter(description = SheetOptions.COLUMNS) @QueryParam("columns") String columns,
-            @Parameter(description = SheetOptions.HEADING_ROW) @QueryParam("headingRow")
-                    String headingRow,
+            @BeanParam SheetOptions options,
             @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language)
             throws RefusedException, ServiceException {
         String who = Malformed.flag("dryRun", dryRun) ? "" : Caller.of(caller).getName();
-        return imports.run(
-                BuiltInService.PRESENCE,
-                "users",
-                file,
-                new SheetOptions(encoding, columns, headingRow),
-                language,
-                who,
-                request);
+        return imports.run(BuiltInService.PRESENCE, "users", file, options, language, who, request);
     }
 
     /** Returns the last imports. */

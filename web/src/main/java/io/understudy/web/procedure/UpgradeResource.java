@@ -4,8 +4,8 @@ import io.understudy.core.procedure.Upgrade;
 import io.understudy.core.procedure.UpgradePlan;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
-import io.understudy.web.backup.ClusterBackupSource;
 import io.understudy.web.node.NodeSource;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
@@ -36,7 +36,7 @@ public class UpgradeResource {
     private static final Duration SOAK = Duration.ofMinutes(5);
 
     @Inject private NodeSource source;
-    @Inject private ClusterBackupSource backups;
+    @Inject private Subsystems backups;
 
     /**
      * @param soak how long the first node serves before the other is upgraded; null for 5m

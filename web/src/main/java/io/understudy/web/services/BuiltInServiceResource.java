@@ -13,6 +13,7 @@ import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
@@ -48,7 +49,7 @@ public class BuiltInServiceResource {
     private static final String CHANGE = "services.change";
     private static final String DRY_RUN = "true: only check, and report what would change";
 
-    @Inject private ServiceSource source;
+    @Inject private Subsystems source;
     @Context private SecurityContext caller;
     @Context private HttpServletRequest request;
 

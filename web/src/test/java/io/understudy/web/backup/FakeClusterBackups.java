@@ -73,16 +73,6 @@ public final class FakeClusterBackups implements ClusterBackups {
         schedule = OFF;
     }
 
-    /** Returns a source that answers with this fake. */
-    public ClusterBackupSource source() {
-        return new ClusterBackupSource() {
-            @Override
-            public ClusterBackups backups() {
-                return FakeClusterBackups.this;
-            }
-        };
-    }
-
     @Override
     public ClusterBackupView status(Locale locale) {
         BackupRun last = runs.isEmpty() ? null : runs.get(runs.size() - 1);

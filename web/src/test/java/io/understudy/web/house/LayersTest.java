@@ -33,8 +33,8 @@ class LayersTest {
     private static final Set<String> WALL_CLOCK =
             Set.of(
                     // Also works without a node.
-                    "io.understudy.ejb.grid.ClusterJobs",
-                    "io.understudy.ejb.management.ClockProducer",
+                    "io.understudy.node.task.ClusterJobs",
+                    "io.understudy.ejb.management.PlainBeans",
                     "io.understudy.cluster.member.Peering",
                     "io.understudy.node.NodeRuntime",
                     // Names a copy that is set aside, for people.
@@ -269,7 +269,7 @@ class LayersTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("com.hazelcast..")
-                    .because("a node runs without it: ask io.understudy.node.access.WorkLock");
+                    .because("a node runs without it: ask io.understudy.node.task.ClusterJobs");
 
     @ArchTest
     static final ArchRule HAZELCAST_BY_PUBLIC_INTERFACES =

@@ -11,6 +11,7 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.ledger.NoQuorumException;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.testing.Configured;
+import io.understudy.node.task.ClusterJobs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -84,7 +85,7 @@ public final class MemoryRoster extends Clock {
                         () -> Optional.ofNullable(document),
                         this::propose,
                         new BootstrapRegistry(Path.of("target", "none", "first.json"))),
-                name -> () -> {},
+                new ClusterJobs(),
                 1000,
                 purpose -> Arrays.copyOf(purpose.getBytes(StandardCharsets.UTF_8), 32),
                 this,

@@ -45,16 +45,6 @@ public final class FakeServices implements ServiceManagement {
     private int version;
     private ServiceNode beta = running("beta");
 
-    /** Returns a source that answers with this fake. */
-    public ServiceSource source() {
-        return new ServiceSource() {
-            @Override
-            protected Optional<ServiceManagement> ifPresent() {
-                return Optional.of(FakeServices.this);
-            }
-        };
-    }
-
     /** Disables all services and forgets their settings. */
     public synchronized void reset() {
         enabled.clear();

@@ -5,7 +5,7 @@ import io.understudy.access.api.LoginSessions;
 import io.understudy.access.api.SecondFactors;
 import io.understudy.access.api.SignInSettings;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.node.access.WorkLock;
+import io.understudy.node.task.ClusterJobs;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public record AccountServices(
     public static AccountServices of(
             NodeConfiguration node,
             AccountRegistryRepository repository,
-            WorkLock lock,
+            ClusterJobs lock,
             int rounds,
             Function<String, byte[]> key,
             Clock wall,

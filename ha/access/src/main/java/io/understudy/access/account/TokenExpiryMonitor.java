@@ -2,8 +2,9 @@ package io.understudy.access.account;
 
 import io.understudy.access.account.model.AccountRegistry;
 import io.understudy.access.account.model.ApiToken;
-import io.understudy.node.access.WorkLock;
 import io.understudy.node.face.RefusedException;
+import io.understudy.node.task.ClusterJobs;
+import io.understudy.node.task.JobHandle;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.function.BiConsumer;
 /** Warns once per cluster about each API token that expires soon. */
 record TokenExpiryMonitor(
         AccountRegistryRepository repository,
-        WorkLock lock,
+        ClusterJobs lock,
         Clock wall,
         BiConsumer<String, Map<String, String>> events) {
 
@@ -23,7 +24,7 @@ record TokenExpiryMonitor(
     /** Checks the tokens. The lock keeps two nodes from competing for the same registry change. */
     void check() {
         if (anyIsDue(wall.instant())) {
-            WorkLock.Permit permit = lock.acquire("token-ends");
+            JobHandle permit = lock.takeTurn("token-ends");
             try (permit) {
                 remind();
             }

@@ -11,7 +11,8 @@ import io.understudy.core.https.Validity;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.thread.CommonBeat;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.node.access.WorkLock;
+import io.understudy.node.task.ClusterJobs;
+import io.understudy.node.task.JobHandle;
 import io.understudy.os.threads.Threads;
 import io.understudy.pki.PrivateKeys;
 import io.understudy.text.Phrase;
@@ -62,7 +63,7 @@ public final class HttpsSupervisor implements AutoCloseable {
 
     private final NodeAccess node;
     private final HttpsListener listener;
-    private final WorkLock lock;
+    private final ClusterJobs lock;
     private final SharedAuthority shared;
     private final HttpsFiles files;
     private final ScheduledExecutorService thread = Threads.scheduler("understudy-https");
@@ -81,7 +82,7 @@ public final class HttpsSupervisor implements AutoCloseable {
     /**
      * @param listener of this node's app server, closed
      */
-    public HttpsSupervisor(NodeAccess node, HttpsListener listener, WorkLock lock) {
+    public HttpsSupervisor(NodeAccess node, HttpsListener listener, ClusterJobs lock) {
         this.node = node;
         this.listener = listener;
         this.lock = lock;
@@ -292,7 +293,7 @@ public final class HttpsSupervisor implements AutoCloseable {
                 && !CertificateNames.validity(chain.get(0)).worn(now)) {
             return chain.get(0);
         }
-        WorkLock.Permit permit = lock.acquire("certificate-renewal");
+        JobHandle permit = lock.takeTurn("certificate-renewal");
         try (permit) {
             KeyPair keys = PrivateKeys.generate();
             X509Certificate made =

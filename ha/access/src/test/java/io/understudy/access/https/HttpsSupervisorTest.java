@@ -20,6 +20,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.testing.Configured;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.alarm.AlarmChecks;
+import io.understudy.node.task.ClusterJobs;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.pki.Pem;
 import io.understudy.pki.PrivateKeys;
@@ -198,7 +199,7 @@ class HttpsSupervisorTest {
                                 NodeAccess.class.getClassLoader(),
                                 new Class<?>[] {NodeAccess.class},
                                 answers);
-        resources.add(new HttpsSupervisor(access, () -> listen(port), name -> () -> {})).start();
+        resources.add(new HttpsSupervisor(access, () -> listen(port), new ClusterJobs())).start();
     }
 
     private void listen(int port) throws IOException {

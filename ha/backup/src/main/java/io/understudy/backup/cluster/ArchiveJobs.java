@@ -5,8 +5,8 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.run.Job;
 import io.understudy.backup.run.JobKey;
-import io.understudy.backup.run.JobLocks;
 import io.understudy.backup.run.JobPlatform;
+import io.understudy.backup.run.JobRunner;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunRepository;
 import io.understudy.core.instance.InstanceName;
@@ -17,6 +17,8 @@ import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
+import io.understudy.node.task.JobHandle;
+import io.understudy.node.task.RunningJob;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -54,11 +56,11 @@ public final class ArchiveJobs {
         void run(T task) throws IOException, RefusedException;
     }
 
-    private record Active(ClusterTask task, JobLocks.Entry lock) {}
+    private record Active(ClusterTask task, JobHandle lock) {}
 
     private final ClusterTask.Context context;
     private final NodeAccess node;
-    private final JobPlatform jobs;
+    private final JobRunner jobs;
     private final RunRepository runs;
     private final Map<String, Active> active = new ConcurrentHashMap<>();
 
@@ -66,8 +68,8 @@ public final class ArchiveJobs {
     ArchiveJobs(ClusterTask.Context context, JobPlatform jobs) {
         this.context = context;
         this.node = context.node();
-        this.jobs = jobs;
         runs = new RunRepository(node.data().resolve("cluster-backup-runs"), node.nanos());
+        this.jobs = new JobRunner(node, jobs, runs);
         for (Run run : runs.all().stream().filter(one -> !one.ended()).toList()) {
             report(run, Optional.of(interrupted()));
             try {
@@ -203,9 +205,8 @@ public final class ArchiveJobs {
 
     private RunSummary start(Job job, String subject, ClusterTask task) throws RefusedException {
         Run run = task.run();
-        JobLocks.Entry lock =
-                jobs.locks()
-                        .tryLock(LOCK, subject, task.part())
+        JobHandle lock =
+                jobs.tryLock(LOCK, subject, task.part())
                         .orElseThrow(
                                 () ->
                                         new RefusedException(
@@ -215,7 +216,7 @@ public final class ArchiveJobs {
         active.put(run.id(), new Active(task, lock));
         try {
             runs.keep(run);
-            jobs.launcher().launch(job, run.key(task.part()), false);
+            jobs.start(job, run, task.part());
         } catch (IOException | RuntimeException e) {
             end(run.id(), Optional.of(BackupException.of(e).failure()));
         }
@@ -256,10 +257,10 @@ public final class ArchiveJobs {
                 .filter(run -> run.ended() == null && run.kind() == BackupRunKind.CREATE)
                 .map(run -> run.view(locale))
                 .findFirst()
-                .or(() -> jobs.locks().holder(LOCK, CREATE).map(ArchiveJobs::view));
+                .or(() -> jobs.platform().locks().holder(LOCK, CREATE).map(ArchiveJobs::view));
     }
 
-    private static BackupRun view(JobLocks.Holder job) {
+    private static BackupRun view(RunningJob job) {
         return new BackupRun(
                 null,
                 BackupRunKind.CREATE,
@@ -324,15 +325,7 @@ public final class ArchiveJobs {
                                         Phrase.of("backup.fix-and-repeat")));
                     }
                 });
-        runs.all().stream()
-                .filter(Run::ended)
-                .forEach(
-                        run ->
-                                run.parts()
-                                        .forEach(
-                                                part ->
-                                                        jobs.abandon(
-                                                                run, part, node.wall().instant())));
+        jobs.cleanUp((run, part) -> abort(run.id(), interrupted()));
     }
 
     /** Interrupts the running steps, because the node stops. */
@@ -350,7 +343,7 @@ public final class ArchiveJobs {
         if (one == null || !one.task().claimEnd()) {
             return Optional.empty();
         }
-        JobLocks.Entry lock = one.lock();
+        JobHandle lock = one.lock();
         try (lock) {
             report(one.task().run(), failure);
         } finally {

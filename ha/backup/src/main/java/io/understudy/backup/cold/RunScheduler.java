@@ -2,8 +2,8 @@ package io.understudy.backup.cold;
 
 import io.understudy.backup.run.Job;
 import io.understudy.backup.run.JobKey;
-import io.understudy.backup.run.JobLocks;
 import io.understudy.backup.run.JobPlatform;
+import io.understudy.backup.run.JobRunner;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
 import io.understudy.backup.run.RunRepository;
@@ -12,6 +12,7 @@ import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.task.JobHandle;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class RunScheduler {
     private final NodeAccess node;
     private final Places places;
     private final RunRepository runs;
-    private final JobPlatform jobs;
+    private final JobRunner jobs;
     private final BackupWork backup;
     private final RestoreWork restore;
     private final Sending sending;
@@ -52,7 +53,7 @@ public final class RunScheduler {
         this.node = node;
         this.places = places;
         this.runs = runs;
-        this.jobs = jobs;
+        this.jobs = new JobRunner(node, jobs, runs);
         this.backup = backup;
         this.restore = restore;
         this.sending = sending;
@@ -61,7 +62,7 @@ public final class RunScheduler {
     /** Stores a run and queues it. */
     void begin(Run run) throws IOException {
         runs.keep(run);
-        jobs.threads().execute(this::goOn);
+        jobs.platform().threads().execute(this::goOn);
     }
 
     /**
@@ -105,7 +106,7 @@ public final class RunScheduler {
                         .flatMap(InstanceConfiguration::copies)
                         .map(CopyPlan::parallel)
                         .orElse(1);
-        return !atWork && busy < most && !jobs.launcher().isRunning(run.key(part));
+        return !atWork && busy < most && !jobs.isRunning(run, part);
     }
 
     /** Room that is not made now is made with the next set: no copy fails for it. */
@@ -144,17 +145,12 @@ public final class RunScheduler {
      * step.
      */
     void lookAfterJobs() {
-        for (Run run : runs.all()) {
-            for (RunPart part : run.parts()) {
-                if (run.ended()) {
-                    jobs.abandon(run, part, node.wall().instant());
-                } else if (part.begun() && jobs.launcher().hasEnded(run.key(part))) {
-                    part.again(
-                            new Failure(
-                                    Phrase.of("heard.copy-batch"), Phrase.of("heard.do-itself")));
-                }
-            }
-        }
+        jobs.cleanUp(
+                (run, part) ->
+                        part.again(
+                                new Failure(
+                                        Phrase.of("heard.copy-batch"),
+                                        Phrase.of("heard.do-itself"))));
     }
 
     private void begin(Run run, RunPart part) {
@@ -202,7 +198,7 @@ public final class RunScheduler {
     }
 
     void launch(Job job, Run run, RunPart part) {
-        jobs.launcher().launch(job, run.key(part), part.cut());
+        jobs.start(job, run, part);
     }
 
     /** Resolves the parameters of a job. */
@@ -227,12 +223,11 @@ public final class RunScheduler {
         }
         String subject = task.run().instance() + "/" + task.part().database();
         try {
-            JobLocks.Entry entry =
+            JobHandle entry =
                     exclusive
-                            ? jobs.locks()
-                                    .tryLock(kind, subject, task.part())
+                            ? jobs.tryLock(kind, subject, task.part())
                                     .orElseThrow(() -> new BackupLockedException(subject))
-                            : jobs.locks().track(kind, subject, task.part());
+                            : jobs.track(kind, subject, task.part());
             try (entry) {
                 step.run(task);
             }
@@ -241,7 +236,7 @@ public final class RunScheduler {
             throw e;
         } finally {
             runs.note(task.run());
-            jobs.threads().execute(this::goOn);
+            jobs.platform().threads().execute(this::goOn);
         }
     }
 
@@ -286,17 +281,16 @@ public final class RunScheduler {
     /** Cancels a run. */
     void stop(Run run) {
         for (RunPart part : run.parts()) {
-            part.stop();
-            jobs.launcher().stop(run.key(part));
+            jobs.stop(run, part);
             if (part.step() == RunPart.Step.WAITING) {
                 stopped(part);
             }
         }
-        jobs.threads().execute(this::goOn);
+        jobs.platform().threads().execute(this::goOn);
     }
 
     /** As {@link #stop}, without waiting for the batch runtime. */
     void stopSoon(Run run) {
-        jobs.threads().execute(() -> stop(run));
+        jobs.platform().threads().execute(() -> stop(run));
     }
 }

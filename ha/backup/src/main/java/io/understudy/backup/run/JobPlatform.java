@@ -1,7 +1,6 @@
 package io.understudy.backup.run;
 
-import java.time.Duration;
-import java.time.Instant;
+import io.understudy.node.task.ClusterJobs;
 import java.util.concurrent.Executor;
 
 /**
@@ -9,14 +8,4 @@ import java.util.concurrent.Executor;
  *
  * @param threads the container's
  */
-public record JobPlatform(JobLauncher launcher, JobLocks locks, Executor threads) {
-    /** A job ends soon after its run. Older runs are skipped, so that an idle node stays idle. */
-    private static final Duration LINGER = Duration.ofMinutes(30);
-
-    /** Abandons what is left of the jobs of a run that has ended. */
-    public void abandon(Run run, RunPart part, Instant now) {
-        if (run.endedAt().filter(ended -> ended.plus(LINGER).isAfter(now)).isPresent()) {
-            launcher.abandon(run.key(part));
-        }
-    }
-}
+public record JobPlatform(JobLauncher launcher, ClusterJobs locks, Executor threads) {}

@@ -2,6 +2,7 @@ package io.understudy.backup.cold;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.backup.api.CopyRequest;
 import io.understudy.backup.run.JobKey;
@@ -9,12 +10,12 @@ import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
 import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.backup.testing.TestJobs;
+import io.understudy.node.task.JobHandle;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,21 +45,21 @@ class BackupLockTest {
     @Test
     void aBackupWaitsWhileTheLockIsHeldAndReleasesItAfterAFailure() throws IOException {
         RunPart part = backupBy("alice");
-        jobs.locked.add("backup:imc/settings");
+        JobHandle held = jobs.locks.tryLock("backup", "imc/settings").orElseThrow();
         assertThrows(BackupLockedException.class, this::dump);
         assertEquals(RunPart.Step.WAITING, part.step());
         assertEquals(Phrase.of("heard.copy-locked", "imc/settings"), part.view().problem());
 
-        jobs.locked.clear();
+        held.close();
         assertThrows(BackupRefusedException.class, this::dump);
         assertEquals(RunPart.State.FAILED, part.state());
-        assertEquals(Set.of(), jobs.locked);
+        assertEquals(List.of(), jobs.locks.running());
     }
 
     @Test
     void theLastCopyOfAPlannedMoveIgnoresTheLock() throws IOException {
         backupBy(Run.MOVE);
-        jobs.locked.add("backup:imc/settings");
+        assertTrue(jobs.locks.tryLock("backup", "imc/settings").isPresent());
         assertThrows(BackupRefusedException.class, this::dump);
     }
 

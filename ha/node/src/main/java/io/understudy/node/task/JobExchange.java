@@ -1,4 +1,4 @@
-package io.understudy.ejb.grid;
+package io.understudy.node.task;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.understudy.ejb.grid;
+package io.understudy.node.task;
 
 import java.time.Instant;
 import java.util.function.Consumer;
@@ -39,15 +39,15 @@ public final class JobHandle implements AutoCloseable {
         progress = new Progress(done, total);
     }
 
-    boolean exclusive() {
+    public boolean exclusive() {
         return exclusive;
     }
 
-    String lockName() {
+    public String lockName() {
         return kind + ":" + subject;
     }
 
-    RunningJob view(String node) {
+    public RunningJob view(String node) {
         Progress current = progress;
         return new RunningJob(
                 kind,

@@ -1,4 +1,4 @@
-package io.understudy.ejb.grid;
+package io.understudy.node.task;
 
 /**
  * A job that is running on one of the nodes.

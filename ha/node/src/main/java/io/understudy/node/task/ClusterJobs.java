@@ -1,7 +1,7 @@
-package io.understudy.ejb.grid;
+package io.understudy.node.task;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +19,10 @@ import java.util.stream.Stream;
  * <p>The locks are advisory. Without Hazelcast, or during a partition, they exclude only jobs of
  * this node, so a job must protect its data by other means, such as a transaction.
  */
-@ApplicationScoped
 public class ClusterJobs {
+
+    private static final Duration MAX_WAIT = Duration.ofSeconds(3);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
     private final Clock clock = Clock.systemUTC();
     private final Set<String> localLocks = ConcurrentHashMap.newKeySet();
@@ -52,6 +55,22 @@ public class ClusterJobs {
         }
         job.close();
         return Optional.empty();
+    }
+
+    /**
+     * Waits a few seconds for the lock of short work that must run in any case, and then lists it
+     * with or without the lock.
+     */
+    public JobHandle takeTurn(String kind) {
+        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+        Optional<JobHandle> lock = tryLock(kind, "");
+        while (lock.isEmpty()
+                && System.nanoTime() - deadline < 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+            lock = tryLock(kind, "");
+        }
+        return lock.orElseGet(() -> track(kind, ""));
     }
 
     /** Lists a job that needs no lock, until the caller closes the handle. Does not block. */

@@ -1,9 +1,8 @@
-package io.understudy.ejb.grid;
+package io.understudy.node.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.node.access.WorkLock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -37,9 +36,9 @@ class ClusterJobsTest {
 
     @Test
     void workThatMustRunTakesTheLockOrRunsWithoutItAfterWaiting() {
-        WorkLock lock = new WaitingJobLock(jobs);
-        WorkLock.Permit first = lock.acquire("certificate-renewal");
-        WorkLock.Permit second = lock.acquire("certificate-renewal");
+
+        JobHandle first = jobs.takeTurn("certificate-renewal");
+        JobHandle second = jobs.takeTurn("certificate-renewal");
         assertEquals(
                 List.of(true, false), jobs.running().stream().map(RunningJob::exclusive).toList());
 

@@ -1,0 +1,24 @@
+package io.understudy.web.imports;
+
+import jakarta.ws.rs.QueryParam;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** The query parameters that say how to read a spreadsheet; null if left out. */
+public class SheetOptions {
+
+    @Parameter(description = "Such as GB18030; detected by default")
+    @QueryParam("encoding")
+    String encoding;
+
+    @Parameter(
+            description =
+                    "The field of each column from left to right, like name,-,password: '-' ignores a"
+                            + " column, 'auto' goes by its heading. With it, a dry run reports columns that"
+                            + " cannot be mapped in 'unresolved' instead of refusing the file")
+    @QueryParam("columns")
+    String columns;
+
+    @Parameter(description = "The row with the headings, 0 if there are none; left out: detected")
+    @QueryParam("headingRow")
+    String headingRow;
+}
