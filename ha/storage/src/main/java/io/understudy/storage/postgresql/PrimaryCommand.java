@@ -9,6 +9,7 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -105,7 +106,8 @@ final class PrimaryCommand {
                 return follows.map("t"::equals);
             }
         } catch (SQLException e) {
-            if (!Sessions.isAccessDenied(e)) {
+            // A server that does not listen, as after a failed start, is of no use either.
+            if (!Sessions.isAccessDenied(e) && !(e.getCause() instanceof ConnectException)) {
                 throw e;
             }
         }
