@@ -8,6 +8,7 @@ import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.address.ConfiguredAddress;
+import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -25,6 +26,8 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ComparisonView;
 import io.understudy.core.view.HostInventory;
 import io.understudy.core.view.PairingView;
+import io.understudy.host.address.NeighbourProbe;
+import io.understudy.node.address.HostInterfaces;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
@@ -34,6 +37,7 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Status;
 import io.understudy.node.history.Happenings;
 import io.understudy.text.Phrase;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -237,7 +241,30 @@ public final class PairDesk implements Pairing {
     }
 
     private Optional<String> rival(NodeName asked, ConfiguredAddress address) {
-        return Neighbours.ask(client, asked, address.address()).toCompletableFuture().join().mac();
+        return Neighbours.ask(client, asked, address.address())
+                .toCompletableFuture()
+                .join()
+                .mac()
+                .filter(mac -> stillAnswers(address, mac));
+    }
+
+    /** A neighbour table keeps an address long after its host has given it up. */
+    private boolean stillAnswers(ConfiguredAddress address, String mac) {
+        if (HostInterfaces.hasMac(mac)) {
+            return HostInterfaces.ownAddresses().contains(address.address());
+        }
+        Optional<VirtualAddress> placed = HostInterfaces.place(node.name(), address);
+        if (placed.isEmpty()) {
+            return true;
+        }
+        try (NeighbourProbe probe =
+                NeighbourProbe.open(placed.get().device(), address.address().isV6())) {
+            probe.probe(address.address());
+            return probe.answer(List.of(address.address()), any -> true, Duration.ofSeconds(1))
+                    .isPresent();
+        } catch (IOException cannotAsk) {
+            return true;
+        }
     }
 
     private static <T> T await(NodeName name, CompletionStage<T> answer) throws RefusedException {
