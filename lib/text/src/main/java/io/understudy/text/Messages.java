@@ -34,6 +34,7 @@ public final class Messages {
                     "-devices",
                     "-files",
                     "-containers",
+                    "-applications",
                     "-databases",
                     "-presence",
                     "-totp",

@@ -30,11 +30,36 @@ public record DirectoryBackup(Path data, DirectoryConfiguration configuration, C
     }
 
     public void write(OutputStream stream) throws IOException {
-        FileTree tree = tree();
+        write(tree(), stream, this::tree);
+    }
+
+    /** Opens a tree, or fails. */
+    interface Source {
+        FileTree open() throws IOException;
+    }
+
+    /**
+     * @param again must still succeed at the end
+     */
+    void write(FileTree tree, OutputStream stream, Source again) throws IOException {
         TreeScanner scanner = scanner(tree);
         ContentReader contents = new ContentReader(tree);
         DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(stream, ContentReader.CHUNK_BYTES));
+        if (!tree.top().isEmpty()) {
+            // A top entry with a name announces a single file.
+            FileEntry parent = tree.stat("").orElseThrow();
+            writeEntry(
+                    new FileEntry(
+                            tree.top(),
+                            parent.type(),
+                            parent.attributes(),
+                            parent.stamp(),
+                            "",
+                            0,
+                            false),
+                    out);
+        }
         for (Optional<FileEntry> entry = scanner.next();
                 entry.isPresent();
                 entry = scanner.next()) {
@@ -44,7 +69,7 @@ public record DirectoryBackup(Path data, DirectoryConfiguration configuration, C
                 writeEntry(entry.get(), out);
             }
         }
-        tree();
+        again.open();
         out.writeBoolean(false);
         out.flush();
     }

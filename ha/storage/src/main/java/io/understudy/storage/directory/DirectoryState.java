@@ -31,8 +31,8 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     /** The marker: a directory at the top of the tree, which is not replicated. */
     static final String MARKER = ".understudy";
 
-    /** Where incoming files are written, relative to the root. */
-    static final String STAGING = MARKER + "/staging";
+    /** Where incoming files are written, in the marker. */
+    static final String STAGING = "staging";
 
     private static final Set<PosixFilePermission> PRIVATE =
             PosixFilePermissions.fromString("rwx------");
@@ -45,6 +45,11 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     /** Exists while the index is that of a standby. */
     Path standbyMarker() {
         return directory.resolve("standby");
+    }
+
+    /** Exists until a node that was active has received a whole round. */
+    Path returnMarker() {
+        return directory.resolve("returning");
     }
 
     /** See {@link DirectoryHistory}. */
@@ -69,13 +74,17 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     /** Fails unless the marker exists. */
     void requireMarker() throws IOException {
         if (!Files.isDirectory(marker(), NOFOLLOW_LINKS)) {
-            throw new PhrasedIOException("heard.files-no-marker", ShellWord.of(root), MARKER);
+            throw new PhrasedIOException(
+                    "heard.files-no-marker",
+                    ShellWord.of(marker().getParent()),
+                    marker().getFileName());
         }
     }
 
     /** Fails if services would start on a directory that is not mounted, or was never filled. */
     void requireServable() throws IOException {
-        if (Files.exists(originFile()) || !Files.isDirectory(root) || isEmpty(root)) {
+        if (Files.exists(originFile())
+                || (!Files.isRegularFile(root) && (!Files.isDirectory(root) || isEmpty(root)))) {
             requireMarker();
         }
     }
@@ -83,10 +92,11 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     /** Creates the marker at the first use, and returns the origin. */
     synchronized String open() throws IOException {
         if (!Files.exists(originFile())) {
-            if (createRoot) {
+            boolean file = TreeRoot.of(root).isFile();
+            if (createRoot && !file) {
                 DurableFile.makeDirectories(root);
             }
-            if (!Files.isDirectory(root)) {
+            if (!file && !Files.isDirectory(root)) {
                 throw new PhrasedIOException("heard.files-no-directory", root);
             }
             DurableFile.makeDirectories(marker());
@@ -97,10 +107,10 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
         // A recursive chown or chmod of the tree must not expose deleted files.
         Files.setAttribute(marker(), "posix:owner", Files.getOwner(directory), NOFOLLOW_LINKS);
         Files.setAttribute(marker(), "posix:permissions", PRIVATE, NOFOLLOW_LINKS);
-        boolean markedByHand = !Files.isDirectory(root.resolve(STAGING), NOFOLLOW_LINKS);
+        boolean markedByHand = !Files.isDirectory(marker().resolve(STAGING), NOFOLLOW_LINKS);
         if (markedByHand || !DurableFile.hasContent(originFile())) {
             renewOrigin();
-            DurableFile.makeDirectories(root.resolve(STAGING));
+            DurableFile.makeDirectories(marker().resolve(STAGING));
         }
         return origin();
     }
@@ -134,7 +144,7 @@ record DirectoryState(Path root, Path directory, boolean createRoot) {
     }
 
     private Path marker() {
-        return root.resolve(MARKER);
+        return TreeRoot.of(root).markerPath();
     }
 
     private Path originFile() {

@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** The connection between the two nodes for one directory, used by one thread on each side. */
 final class FileConnection implements Closeable {
@@ -61,6 +62,27 @@ final class FileConnection implements Closeable {
         APPEND
     }
 
+    /**
+     * The kinds of rounds, by their first message. An older standby takes all but FULL for ROUND.
+     */
+    enum Round {
+        FULL(Message.FULL_ROUND),
+        /** Walks the whole tree. */
+        REGULAR(Message.OK),
+        /** Has only the changes that the kernel has reported. */
+        QUICK(Message.SKIP),
+        /** A regular one after the services have stopped. */
+        LAST(Message.END),
+        /** A regular or a last one. */
+        OLDER_RELEASE(Message.ROUND);
+
+        private final Message first;
+
+        Round(Message first) {
+            this.first = first;
+        }
+    }
+
     private static final Set<Message> CHANGES =
             EnumSet.of(
                     Message.ENTRY,
@@ -80,6 +102,7 @@ final class FileConnection implements Closeable {
     private volatile boolean closed;
     private boolean extended;
     private long changesSent;
+    private Round round = Round.FULL;
 
     /**
      * @param closer ends the connection, and any read or write that blocks on it
@@ -129,12 +152,12 @@ final class FileConnection implements Closeable {
         expect(Message.OK);
     }
 
-    void beginRound(boolean full, Exclusions exclusions) throws IOException {
-        if (full && extended) {
+    void beginRound(Round kind, Exclusions exclusions) throws IOException {
+        if (kind == Round.FULL && extended) {
             write(Message.EXTENDED_ROUND);
             exclusions.write(out);
         } else {
-            write(full ? Message.FULL_ROUND : Message.ROUND);
+            write(kind.first);
         }
         out.flush();
     }
@@ -142,11 +165,20 @@ final class FileConnection implements Closeable {
     /** Waits for {@link #beginRound}, and returns the exclusions if the round is a full one. */
     Optional<Exclusions> awaitRound() throws IOException {
         Message message = read();
+        round =
+                Stream.of(Round.values())
+                        .filter(kind -> kind.first == message)
+                        .findFirst()
+                        .orElse(Round.FULL);
         if (message == Message.EXTENDED_ROUND) {
             extended = true;
             return Optional.of(Exclusions.read(in));
         }
         return message == Message.FULL_ROUND ? Optional.of(Exclusions.NONE) : Optional.empty();
+    }
+
+    Round round() {
+        return round;
     }
 
     /**

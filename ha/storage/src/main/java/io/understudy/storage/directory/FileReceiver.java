@@ -11,6 +11,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -45,6 +46,10 @@ final class FileReceiver {
         return problem;
     }
 
+    void refused(Phrase why) {
+        problem = Optional.of(why);
+    }
+
     /** Receives rounds on the calling thread until the connection ends. */
     void serve(Handshake handshake, FileConnection incoming) throws IOException {
         replaceConnection(incoming);
@@ -74,6 +79,7 @@ final class FileReceiver {
     private void receiveRound(Handshake handshake, FileConnection incoming) throws IOException {
         Optional<Exclusions> exclusions = incoming.awaitRound();
         boolean full = exclusions.isPresent();
+        Instant began = context.wall().instant();
         ReceiveRound round =
                 new ReceiveRound(directory.state(), incoming, context.wall(), writeLock);
         if (full) {
@@ -84,7 +90,7 @@ final class FileReceiver {
         if (full || failure.isPresent()) {
             problem = failure.map(AttributeStore.Failure::reason);
         }
-        directory.roundReceived();
+        directory.roundReceived(incoming.round(), began);
         incoming.confirmRound(failure.map(AttributeStore.Failure::path));
     }
 
@@ -115,6 +121,10 @@ final class FileReceiver {
     /** Ends the connection and refuses new ones; does not wait. */
     synchronized void stop() {
         stopped = true;
+        disconnect();
+    }
+
+    synchronized void disconnect() {
         if (connection != null) {
             connection.close();
         }

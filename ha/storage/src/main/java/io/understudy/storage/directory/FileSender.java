@@ -1,6 +1,7 @@
 package io.understudy.storage.directory;
 
 import io.understudy.cluster.trouble.Trouble;
+import io.understudy.storage.directory.FileConnection.Round;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** Runs the rounds of one directory for one epoch of the active node, on a thread of its own. */
 final class FileSender implements Runnable {
@@ -22,6 +25,14 @@ final class FileSender implements Runnable {
 
     /** A pause is so many times as long as a round, which bounds the cost of scanning. */
     private static final int PAUSE_FACTOR = 9;
+
+    /** Lets a writer close its file before a quick round. */
+    private static final Duration QUICK_DELAY = Duration.ofMillis(10);
+
+    /** Quick rounds are on average at least so far apart, and may get ahead by the burst. */
+    private static final Duration QUICK_SPACING = Duration.ofMillis(500);
+
+    private static final Duration QUICK_BURST = Duration.ofSeconds(15);
 
     /** A full round finds what was changed on the standby. */
     private static final Duration FULL_ROUND_EVERY = Duration.ofHours(1);
@@ -46,6 +57,12 @@ final class FileSender implements Runnable {
     private volatile FileConnection connection;
     private volatile boolean stopped;
     private final long takeoverMillis;
+    private final ChangeWatcher watcher = new ChangeWatcher(this::wake);
+    private volatile boolean finishing;
+
+    /** When the quick rounds so far are paid for. */
+    private long quickPaidAt;
+
     private long wantedRound;
     private long wantedFullRound;
     private long endedRound;
@@ -55,6 +72,7 @@ final class FileSender implements Runnable {
         this.directory = directory;
         this.context = context;
         this.epoch = epoch;
+        this.quickPaidAt = context.nanos().getAsLong();
         this.takeoverMillis = context.wall().millis();
     }
 
@@ -102,6 +120,15 @@ final class FileSender implements Runnable {
         return status.round() >= round;
     }
 
+    /** The services have stopped. */
+    void finishing() {
+        finishing = true;
+    }
+
+    private synchronized void wake() {
+        notifyAll();
+    }
+
     /** Ends the rounds; does not wait. */
     synchronized void stop() {
         stopped = true;
@@ -113,7 +140,7 @@ final class FileSender implements Runnable {
 
     @Override
     public void run() {
-        try {
+        try (watcher) {
             while (!stopped) {
                 long roundsBefore = directory.rounds().get();
                 directory.indexLock().lockInterruptibly();
@@ -130,7 +157,7 @@ final class FileSender implements Runnable {
                         shorter(
                                 retry.multipliedBy(2),
                                 roundFailed ? LONGEST_PAUSE : SHORTEST_PAUSE);
-                pause(retry, false);
+                pause(retry, () -> false);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -156,7 +183,7 @@ final class FileSender implements Runnable {
             if (stopped) {
                 return;
             }
-            new Handshake(context.instance().value(), directory.path(), epoch, origin)
+            new Handshake(context.instance().value(), directory.wirePath(), epoch, origin)
                     .write(current.out());
             current.out().flush();
             current.awaitAccepted();
@@ -168,6 +195,7 @@ final class FileSender implements Runnable {
     private void sendRounds(FileConnection current) throws IOException, InterruptedException {
         long fullDue = context.nanos().getAsLong();
         boolean previousSkipped = false;
+
         Exclusions exclusions = Exclusions.NONE;
         Optional<String> lacking = Optional.empty();
         while (!stopped) {
@@ -183,13 +211,18 @@ final class FileSender implements Runnable {
                                     current,
                                     context.wall(),
                                     exclusions,
-                                    isRequested())
-                            .run(epoch, full, lacking);
+                                    isRequested(),
+                                    watcher)
+                            .run(
+                                    epoch,
+                                    full ? Round.FULL : finishing ? Round.LAST : Round.REGULAR,
+                                    lacking);
             long ended = context.nanos().getAsLong();
             if (full) {
                 fullDue = ended + FULL_ROUND_EVERY.toNanos();
             }
             retry = FIRST_RETRY;
+
             boolean repaired = !full && lacking.isPresent() && !lacking.equals(result.lacking());
             lacking = result.lacking();
             if (repaired) {
@@ -199,8 +232,64 @@ final class FileSender implements Runnable {
             }
             ended(round, began, result, previousSkipped);
             previousSkipped = result.skipped().isPresent();
-            pause(pauseAfter(Duration.ofNanos(ended - began)), true);
+            long due = ended + pauseAfter(Duration.ofNanos(ended - began)).toNanos();
+            if (!previousSkipped && lacking.isEmpty()) {
+                lacking = sendQuickRounds(current, exclusions, due);
+            }
+            pause(Duration.ofNanos(due - context.nanos().getAsLong()), this::isRoundWanted);
         }
+    }
+
+    /**
+     * Sends reported changes until a regular round is due, and returns {@link
+     * SendRound.Result#lacking}.
+     */
+    private Optional<String> sendQuickRounds(
+            FileConnection current, Exclusions exclusions, long due)
+            throws IOException, InterruptedException {
+        LongSupplier nanos = context.nanos();
+        while (true) {
+            pause(
+                    Duration.ofNanos(due - nanos.getAsLong()),
+                    () -> isRoundWanted() || watcher.hasChanges());
+            long wait =
+                    Math.max(
+                            QUICK_DELAY.toNanos(),
+                            quickPaidAt - QUICK_BURST.toNanos() - nanos.getAsLong());
+            pause(Duration.ofNanos(Math.min(wait, due - nanos.getAsLong())), this::isRoundWanted);
+            long began = nanos.getAsLong();
+            if (stopped
+                    || finishing
+                    || isRoundWanted()
+                    || began - due >= 0
+                    || !watcher.hasOnlySmallChanges(
+                            TreeRoot.of(directory.state().root()).directory())
+                    || !exclusions.equals(directory.exclusions())) {
+                return Optional.empty();
+            }
+            SendRound.Result result =
+                    new SendRound(
+                                    directory.state(),
+                                    current,
+                                    context.wall(),
+                                    exclusions,
+                                    false,
+                                    watcher)
+                            .run(epoch, Round.QUICK, Optional.empty());
+            quickPaidAt =
+                    began
+                            + Math.max(0, quickPaidAt - began)
+                            + Math.max(
+                                    QUICK_SPACING.toNanos(),
+                                    (nanos.getAsLong() - began) * PAUSE_FACTOR);
+            if (result.skipped().isPresent() || result.lacking().isPresent()) {
+                return result.lacking();
+            }
+        }
+    }
+
+    private synchronized boolean isRoundWanted() {
+        return wantedRound > directory.rounds().get();
     }
 
     /** The lag peaks at two rounds and a pause, which must stay well below the limit. */
@@ -256,10 +345,10 @@ final class FileSender implements Runnable {
         notifyAll();
     }
 
-    private synchronized void pause(Duration time, boolean untilRequested)
+    private synchronized void pause(Duration time, BooleanSupplier until)
             throws InterruptedException {
         long end = context.nanos().getAsLong() + time.toNanos();
-        while (!stopped && !(untilRequested && wantedRound > directory.rounds().get())) {
+        while (!stopped && !until.getAsBoolean()) {
             long left = end - context.nanos().getAsLong();
             if (left <= 0) {
                 return;

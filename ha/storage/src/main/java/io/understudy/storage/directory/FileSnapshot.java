@@ -41,7 +41,7 @@ final class FileSnapshot implements Closeable {
 
     FileSnapshot(FileTree tree, FileConnection connection) throws IOException {
         this.connection = connection;
-        this.path = tree.resolve(DirectoryState.STAGING + "/snapshot");
+        this.path = tree.resolve(tree.own(DirectoryState.STAGING) + "/snapshot");
         this.store = Files.getFileStore(path.getParent());
         this.copy = FileChannel.open(path, CREATE, READ, WRITE, DELETE_ON_CLOSE, NOFOLLOW_LINKS);
     }

@@ -41,6 +41,8 @@ final class FileTree {
             Map.of(0x8000, Type.FILE, 0x4000, Type.DIRECTORY, 0xa000, Type.LINK);
 
     private final Path root;
+    private final TreeRoot place;
+
     private final AttributeStore extended;
     private final Map<Object, String> userNames = new HashMap<>();
     private final Map<Object, String> groupNames = new HashMap<>();
@@ -53,8 +55,19 @@ final class FileTree {
     FileTree(Path root, Clock wall) throws IOException {
         this.settledNanos =
                 TimeUnit.MILLISECONDS.toNanos(wall.millis() - Stamp.RESOLUTION.toMillis());
-        this.root = root.toRealPath();
+        this.place = TreeRoot.of(root);
+        this.root = place.directory().toRealPath();
         this.extended = new AttributeStore(FileNames.encode(this.root));
+    }
+
+    /** Returns the first entry: the root, or a single file. */
+    String top() {
+        return place.only();
+    }
+
+    /** Returns the path of something in the marker. */
+    String own(String name) {
+        return place.marker() + "/" + name;
     }
 
     Path resolve(String path) {

@@ -26,7 +26,7 @@ final class ReceiveRound {
     private final Clock wall;
     private final Lock writeLock;
     private final FileTree tree;
-    private final RemovedFiles removed;
+
     private final List<Update> batch = new ArrayList<>();
     private long batchBytes;
 
@@ -41,12 +41,12 @@ final class ReceiveRound {
         this.wall = wall;
         this.writeLock = writeLock;
         this.tree = new FileTree(state.root(), wall);
-        this.removed = new RemovedFiles(tree, wall.instant());
     }
 
     /** Sends this tree's entries, with which a full round begins. */
     void sendListing(long epoch, String senderOrigin, Exclusions exclusions) throws IOException {
         boolean sameOrigin = state.open().equals(senderOrigin);
+        boolean hasIndex = Files.exists(state.index());
         StagingArea.clear(tree);
         RemovedFiles.expire(tree, wall.instant(), connection);
         new StandbyListing(state, tree, connection, wall).send(sameOrigin, exclusions);
@@ -56,6 +56,9 @@ final class ReceiveRound {
         // Before the marker, or the rounds that this node has sent would count as received.
         new DirectoryHistory(state).count(epoch, 0);
         if (!Files.exists(state.standbyMarker())) {
+            if (hasIndex) {
+                DurableFile.replace(state.returnMarker(), new byte[0]);
+            }
             DurableFile.replace(state.standbyMarker(), new byte[0]);
         }
         connection.send(Message.END);
@@ -74,6 +77,8 @@ final class ReceiveRound {
         if (first == Message.END && !full) {
             return Optional.empty();
         }
+        RemovedFiles removed =
+                new RemovedFiles(tree, wall.instant(), Files.exists(state.returnMarker()));
         try (StagingArea staging = new StagingArea(tree, connection);
                 IndexWriter received = new IndexWriter(state.received());
                 TreeUpdater updater =
@@ -89,6 +94,7 @@ final class ReceiveRound {
             applyBatch(staging, received, updater);
             updater.finish();
             Files.delete(state.received());
+            Files.deleteIfExists(state.returnMarker());
             new DirectoryHistory(state).count(epoch, first == Message.END ? 0 : 1);
             return tree.firstAttributeFailure();
         } finally {
@@ -142,7 +148,8 @@ final class ReceiveRound {
         if (path.contains("/../")
                 || path.contains("/./")
                 || path.startsWith("/" + DirectoryState.MARKER + "/")
-                || entry.path().startsWith("/")) {
+                || entry.path().startsWith("/")
+                || !(tree.top().isEmpty() || entry.path().equals(tree.top()))) {
             throw new IOException(FileNames.display(entry.path()) + " is outside the directory");
         }
         return entry;

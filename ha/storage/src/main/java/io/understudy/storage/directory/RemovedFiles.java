@@ -22,8 +22,11 @@ import java.util.Optional;
  */
 final class RemovedFiles {
 
-    static final String DELETED = DirectoryState.MARKER + "/deleted";
-    private static final String SET_ASIDE = DirectoryState.MARKER + "/set-aside";
+    static final String DELETED = "deleted";
+    static final String SET_ASIDE = "set-aside";
+
+    /** Ends the name of what a former active node had not sent. */
+    static final String UNSENT = "-unsent";
 
     private static final Duration RETENTION = Duration.ofDays(1);
     private static final DateTimeFormatter NAME =
@@ -31,17 +34,19 @@ final class RemovedFiles {
 
     private final FileTree tree;
     private final Instant time;
+    private final String suffix;
     private String deleted;
     private String setAside;
 
-    RemovedFiles(FileTree tree, Instant time) {
+    RemovedFiles(FileTree tree, Instant time, boolean returning) {
+        this.suffix = returning ? UNSENT : "";
         this.tree = tree;
         this.time = time;
     }
 
     void delete(String path) throws IOException {
         if (deleted == null) {
-            deleted = unusedName(DELETED);
+            deleted = unusedName(tree.own(DELETED), "");
         }
         move(path, deleted);
     }
@@ -49,15 +54,30 @@ final class RemovedFiles {
     /** Moves an entry away. It is on disk there before anything can replace it. */
     void setAside(String path) throws IOException {
         if (setAside == null) {
-            setAside = unusedName(SET_ASIDE);
+            setAside = unusedName(tree.own(SET_ASIDE), suffix);
         }
         String target = setAside + "/" + path;
         if (Files.exists(tree.resolve(target), NOFOLLOW_LINKS)) {
             // The rest of a directory of which some files were set aside already.
-            setAside = unusedName(SET_ASIDE);
+            setAside = unusedName(tree.own(SET_ASIDE), suffix);
         }
+        copyDirectory(FileNames.parent(path));
         move(path, setAside);
         DurableFile.syncDirectory(tree.resolve(setAside + "/" + path).getParent());
+    }
+
+    /** Directories keep their owners, so that the application can use them after a recovery. */
+    private void copyDirectory(String path) throws IOException {
+        String copy = setAside + "/" + path;
+        if (!path.isEmpty() && !Files.exists(tree.resolve(copy), NOFOLLOW_LINKS)) {
+            copyDirectory(FileNames.parent(path));
+            Files.createDirectories(tree.resolve(copy));
+            Optional<FileEntry> original =
+                    tree.stat(path).filter(one -> one.type() == FileEntry.Type.DIRECTORY);
+            if (original.isPresent()) {
+                tree.setAttributes(copy, original.get());
+            }
+        }
     }
 
     /** Returns where this round has set something aside, for a message. */
@@ -65,12 +85,13 @@ final class RemovedFiles {
         return Optional.ofNullable(setAside).map(tree::display);
     }
 
-    private String unusedName(String parent) {
+    private String unusedName(String parent, String ending) {
         Instant candidate = time;
-        while (Files.exists(tree.resolve(parent + "/" + NAME.format(candidate)), NOFOLLOW_LINKS)) {
+        while (Files.exists(
+                tree.resolve(parent + "/" + NAME.format(candidate) + ending), NOFOLLOW_LINKS)) {
             candidate = candidate.plusMillis(1);
         }
-        return parent + "/" + NAME.format(candidate);
+        return parent + "/" + NAME.format(candidate) + ending;
     }
 
     private void move(String path, String directory) throws IOException {
@@ -81,7 +102,7 @@ final class RemovedFiles {
 
     /** Removes the deleted files that are older than a day. */
     static void expire(FileTree tree, Instant now, FileConnection connection) throws IOException {
-        Path deleted = tree.resolve(DELETED);
+        Path deleted = tree.resolve(tree.own(DELETED));
         if (!Files.isDirectory(deleted, NOFOLLOW_LINKS)) {
             return;
         }

@@ -4,10 +4,14 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.files.DirectoryFacts;
 import io.understudy.os.threads.Threads;
+import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
@@ -33,6 +37,8 @@ final class ReplicatedDirectory {
     private volatile FileReceiver receiver;
     private FileReceiver lastReceiver;
     private volatile boolean received;
+    private volatile Instant completeAsOf;
+    private volatile boolean handedOver;
     private final AtomicBoolean rebuildRequested = new AtomicBoolean();
 
     ReplicatedDirectory(FileContext context, DirectoryConfiguration configuration) {
@@ -50,6 +56,14 @@ final class ReplicatedDirectory {
 
     String path() {
         return configuration.path();
+    }
+
+    /**
+     * Returns the path for a handshake. A standby that has a directory in a file's place does not
+     * know it.
+     */
+    String wirePath() {
+        return path() + (TreeRoot.of(state.root()).isFile() ? "//" : "");
     }
 
     Duration maxLag() {
@@ -109,6 +123,7 @@ final class ReplicatedDirectory {
             stop();
             receiver = new FileReceiver(this, context, epoch);
             lastReceiver = receiver;
+            handedOver = false;
         }
     }
 
@@ -126,8 +141,33 @@ final class ReplicatedDirectory {
         stopReceiver();
     }
 
-    void roundReceived() {
+    void disconnect() {
+        Optional.ofNullable(receiver).ifPresent(FileReceiver::disconnect);
+    }
+
+    void roundReceived(FileConnection.Round kind, Instant began) {
         received = true;
+        if (kind != FileConnection.Round.QUICK) {
+            completeAsOf = began;
+        }
+        handedOver =
+                kind == FileConnection.Round.LAST
+                        || kind == FileConnection.Round.OLDER_RELEASE
+                        || (kind == FileConnection.Round.FULL && handedOver);
+    }
+
+    /**
+     * Returns since when a standby that takes over may lack changes; empty after an orderly stop.
+     */
+    Optional<Instant> missingSince() {
+        if (handedOver || !Files.exists(state.standbyMarker())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                completeAsOf != null
+                        ? completeAsOf
+                        : Instant.ofEpochMilli(state.index().toFile().lastModified())
+                                .minus(maxLag()));
     }
 
     /** Returns whether a round has arrived since this node started, perhaps from a snapshot. */
@@ -155,6 +195,11 @@ final class ReplicatedDirectory {
     /** Returns the receiver for a sender; fails unless this node is its standby. */
     FileReceiver receiverFor(Handshake handshake) throws IOException {
         FileReceiver current = receiver;
+        if (!wirePath().equals(handshake.path())) {
+            Phrase problem = Phrase.of("files.kind-differs", path());
+            Optional.ofNullable(current).ifPresent(one -> one.refused(problem));
+            throw new PhrasedIOException(problem);
+        }
         if (current == null || current.epoch() != handshake.epoch()) {
             throw new IOException("not the standby of epoch " + handshake.epoch());
         }

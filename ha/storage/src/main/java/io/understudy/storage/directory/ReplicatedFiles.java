@@ -8,7 +8,9 @@ import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.CopyHistory;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +154,22 @@ public final class ReplicatedFiles {
         return complete;
     }
 
+    /**
+     * As {@link #flush}, after the services have stopped: the standby learns that it misses
+     * nothing.
+     */
+    public boolean handOver(Duration limit) throws InterruptedException {
+        directories.forEach(one -> one.sender().ifPresent(FileSender::finishing));
+        return flush(limit);
+    }
+
+    /** Returns since when this node may lack changes, after {@link #prepareTakeover}. */
+    public Optional<Instant> missingSince() {
+        return directories.stream()
+                .flatMap(one -> one.missingSince().stream())
+                .min(Comparator.naturalOrder());
+    }
+
     /** Returns the files of a directory, for the content check. */
     public Optional<Contents> contents(String path) {
         return find(path).map(directory -> new DirectoryContents(directory, context.wall()));
@@ -162,6 +180,11 @@ public final class ReplicatedFiles {
      */
     public void requestRebuild() {
         directories.forEach(ReplicatedDirectory::requestRebuild);
+    }
+
+    /** Has a full round repair what was written on this standby. */
+    public void compareAgain() {
+        directories.forEach(ReplicatedDirectory::disconnect);
     }
 
     /** Returns the history of each directory by its path. */
@@ -182,7 +205,7 @@ public final class ReplicatedFiles {
         FileReceiver receiver;
         try {
             receiver =
-                    find(handshake.path())
+                    find(handshake.path().replaceFirst("//$", ""))
                             .orElseThrow(() -> new IOException("unknown directory"))
                             .receiverFor(handshake);
         } catch (IOException refusal) {

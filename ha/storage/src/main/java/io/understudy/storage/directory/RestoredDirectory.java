@@ -19,12 +19,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Unpacks a {@link DirectoryBackup} inside a directory, and then replaces its content. */
 public final class RestoredDirectory implements AutoCloseable {
     private final Path root;
-    private final Path marker;
-    private final Path staging;
+    private Path marker;
+    private Path staging;
     private final Clock wall;
     private final boolean existed;
     private FileEntry top;
@@ -41,19 +42,22 @@ public final class RestoredDirectory implements AutoCloseable {
     }
 
     public void unpack(InputStream stream) throws IOException {
-        Files.createDirectories(root);
+        DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
+        in.readBoolean();
+        top = FileEntry.read(in).withExtended(ExtendedAttributes.read(in));
+        if (isFile()) {
+            marker = TreeRoot.ofFile(root).markerPath();
+            staging = marker.resolve(staging.getFileName());
+        }
+        Files.createDirectories(marker.getParent());
         Files.createDirectories(marker, PrivateFiles.NEW_DIRECTORY);
         DurableFile.removeTree(staging);
         FileTree tree = new FileTree(Files.createDirectory(staging), wall);
-        DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
         // A directory gets its attributes after its content, which must not inherit them.
         Deque<FileEntry> open = new ArrayDeque<>();
         while (in.readBoolean()) {
             FileEntry entry = FileEntry.read(in).withExtended(ExtendedAttributes.read(in));
-            if (top == null) {
-                top = entry;
-                continue;
-            }
+
             while (!open.isEmpty() && !entry.path().startsWith(open.peek().path() + "/")) {
                 tree.setAttributes(open.peek().path(), open.pop());
             }
@@ -78,6 +82,10 @@ public final class RestoredDirectory implements AutoCloseable {
         }
     }
 
+    private boolean isFile() {
+        return !top.path().isEmpty();
+    }
+
     private static void create(Path path, FileEntry entry, DataInputStream in) throws IOException {
         if (entry.type() == FileEntry.Type.DIRECTORY) {
             Files.createDirectory(path);
@@ -96,17 +104,23 @@ public final class RestoredDirectory implements AutoCloseable {
     /** Puts the files in place, and returns where what the directory held was moved. */
     public Optional<Path> install() throws IOException {
         List<Path> present =
-                DurableFile.list(root).stream().filter(path -> !path.equals(marker)).toList();
+                isFile()
+                        ? Stream.of(root).filter(Files::exists).toList()
+                        : DurableFile.list(root).stream()
+                                .filter(path -> !path.equals(marker))
+                                .toList();
         Path aside = marker.resolve("before-restore-" + CopyDirectory.stamp());
         for (Path path : present) {
             Files.move(path, Files.createDirectories(aside).resolve(path.getFileName()));
         }
         for (Path path : DurableFile.list(staging)) {
-            Files.move(path, root.resolve(path.getFileName()));
+            Files.move(path, isFile() ? root : root.resolve(path.getFileName()));
         }
         Files.delete(staging);
-        new FileTree(root, wall).setAttributes("", top);
-        DurableFile.syncFileSystem(root);
+        if (!isFile()) {
+            new FileTree(root, wall).setAttributes("", top);
+        }
+        DurableFile.syncFileSystem(marker);
         return Optional.of(aside).filter(Files::exists);
     }
 
@@ -118,7 +132,7 @@ public final class RestoredDirectory implements AutoCloseable {
             if (DurableFile.list(marker).isEmpty()) {
                 Files.delete(marker);
             }
-            if (!existed) {
+            if (!existed && !isFile()) {
                 Files.delete(root);
             }
         }

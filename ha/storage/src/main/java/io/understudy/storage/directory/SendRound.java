@@ -11,6 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 
 /** One round on the active node: walks the tree and sends what the standby lacks. */
@@ -47,6 +51,7 @@ final class SendRound {
     private final Exclusions exclusions;
     private final MappedFiles mapped;
     private final boolean requested;
+    private final ChangeWatcher watcher;
     private Optional<Phrase> skipped = Optional.empty();
     private Optional<Phrase> warning = Optional.empty();
     private Optional<String> retry = Optional.empty();
@@ -61,8 +66,10 @@ final class SendRound {
             FileConnection connection,
             Clock wall,
             Exclusions exclusions,
-            boolean requested)
+            boolean requested,
+            ChangeWatcher watcher)
             throws IOException {
+        this.watcher = watcher;
         state.requireMarker();
         this.state = state;
         this.connection = connection;
@@ -77,12 +84,14 @@ final class SendRound {
     /**
      * Returns when the standby has stored the round.
      *
-     * @param full whether to compare with the standby's tree instead of the previous round
      * @param lacking the previous round's {@link Result#lacking}, whose attributes are sent again
      */
-    Result run(long epoch, boolean full, Optional<String> lacking) throws IOException {
+    Result run(long epoch, FileConnection.Round kind, Optional<String> lacking) throws IOException {
         retry = lacking;
-        connection.beginRound(full, exclusions);
+        boolean full = kind == FileConnection.Round.FULL;
+        NavigableSet<String> reported = watcher.take();
+        watcher.watch(tree, "");
+        connection.beginRound(kind, exclusions);
         if (full) {
             receiveListing();
             RemovedFiles.expire(tree, wall.instant(), connection);
@@ -93,7 +102,10 @@ final class SendRound {
                 IndexReader standby = new IndexReader(full ? state.scratch() : state.index());
                 IndexWriter next = new IndexWriter(state.nextIndex())) {
             long sentBefore = connection.changesSent();
-            long entries = sendChanges(own, standby, next);
+            long entries =
+                    kind == FileConnection.Round.QUICK
+                            ? sendReported(reported, own, next)
+                            : sendChanges(own, standby, next);
             // A tree that was unmounted during the walk looks empty.
             state.requireMarker();
             if (connection.changesSent() > sentBefore) {
@@ -150,6 +162,70 @@ final class SendRound {
         return entries;
     }
 
+    /** Looks only at the reported paths, and at the content of new directories. */
+    private long sendReported(NavigableSet<String> paths, IndexReader own, IndexWriter next)
+            throws IOException {
+        // The standby's directories on the way to the present path.
+        Deque<String> parents = new ArrayDeque<>(List.of(""));
+        int count = paths.size();
+        while (!paths.isEmpty()) {
+            connection.keepAlive();
+            String path = paths.pollFirst();
+            while (own.hasBefore(path)) {
+                keep(own.next(), parents, next);
+            }
+            Optional<FileEntry> previous = own.find(path);
+            Optional<FileEntry> stored =
+                    parents.contains(FileNames.parent(path))
+                            ? sendReported(path, previous)
+                            : previous;
+            if (stored.isPresent()) {
+                keep(stored.get(), parents, next);
+                if (previous.isEmpty() && stored.get().type() == Type.DIRECTORY) {
+                    paths.addAll(new TreeScanner(tree, exclusions).children(path));
+                }
+            }
+            indexChanged |= !stored.equals(previous);
+        }
+        while (indexChanged && own.hasNext()) {
+            next.add(own.next());
+        }
+        return count;
+    }
+
+    private static void keep(FileEntry entry, Deque<String> parents, IndexWriter next)
+            throws IOException {
+        next.add(entry);
+        if (entry.type() == Type.DIRECTORY) {
+            while (parents.size() > 1 && !entry.path().startsWith(parents.peek() + "/")) {
+                parents.pop();
+            }
+            parents.push(entry.path());
+        }
+    }
+
+    /** A directory that has gone or was replaced waits for a regular round. */
+    private Optional<FileEntry> sendReported(String path, Optional<FileEntry> previous)
+            throws IOException {
+        Optional<FileEntry> found;
+        try {
+            tree.openDirectory(FileNames.parent(path)).close();
+            found = tree.stat(path);
+        } catch (FileSystemException parentReplaced) {
+            return previous;
+        }
+        if (found.isEmpty() && previous.filter(one -> one.type() != Type.DIRECTORY).isPresent()) {
+            delete(previous.get());
+            return Optional.empty();
+        }
+        found =
+                found.filter(
+                        one ->
+                                !exclusions.covers(one)
+                                        && previous.orElse(one).type() == one.type());
+        return found.isPresent() ? replicate(found.get(), previous, previous) : previous;
+    }
+
     private void delete(FileEntry entry) throws IOException {
         indexChanged = true;
         // An older standby lists excluded entries too.
@@ -160,6 +236,9 @@ final class SendRound {
     private Optional<FileEntry> replicate(
             FileEntry entry, Optional<FileEntry> previous, Optional<FileEntry> remote)
             throws IOException {
+        if (entry.type() == Type.DIRECTORY) {
+            watcher.watch(tree, entry.path());
+        }
         if (entry.type() != Type.FILE) {
             if (remote.filter(entry::hasContentOf).isEmpty()) {
                 connection.write(Message.ENTRY, entry);

@@ -56,12 +56,12 @@ final class StagingArea implements Closeable {
     StagingArea(FileTree tree, FileConnection connection) throws IOException {
         this.tree = tree;
         this.connection = connection;
-        this.store = Files.getFileStore(tree.resolve(DirectoryState.STAGING));
+        this.store = Files.getFileStore(tree.resolve(tree.own(DirectoryState.STAGING)));
     }
 
     /** Removes what an interrupted round has left. */
     static void clear(FileTree tree) throws IOException {
-        try (DirectoryStream<Path> entries = tree.openDirectory(DirectoryState.STAGING)) {
+        try (DirectoryStream<Path> entries = tree.openDirectory(tree.own(DirectoryState.STAGING))) {
             for (Path entry : entries) {
                 Files.delete(entry);
             }
@@ -130,7 +130,7 @@ final class StagingArea implements Closeable {
                     "heard.files-no-space",
                     tree.display(path),
                     RESERVE_BYTES >> 20,
-                    tree.display(RemovedFiles.DELETED));
+                    tree.display(tree.own(RemovedFiles.DELETED)));
         }
     }
 
@@ -199,7 +199,7 @@ final class StagingArea implements Closeable {
     }
 
     private String nextPath() {
-        return DirectoryState.STAGING + "/" + count++;
+        return tree.own(DirectoryState.STAGING) + "/" + count++;
     }
 
     private void closeFiles() throws IOException {

@@ -18,11 +18,12 @@ final class TreeScanner {
 
     private final FileTree tree;
     private final Exclusions exclusions;
-    private final Deque<String> pending = new ArrayDeque<>(List.of(""));
+    private final Deque<String> pending = new ArrayDeque<>();
 
     TreeScanner(FileTree tree, Exclusions exclusions) {
         this.exclusions = exclusions;
         this.tree = tree;
+        pending.push(tree.top());
     }
 
     /** Returns the next entry, without a file's checksum; empty at the end. */
@@ -62,7 +63,7 @@ final class TreeScanner {
     }
 
     /** Returns them in reverse order. */
-    private List<String> children(String directory) throws IOException {
+    List<String> children(String directory) throws IOException {
         String prefix = directory.isEmpty() ? "" : directory + "/";
         List<String> paths = new ArrayList<>();
         try (DirectoryStream<Path> entries = tree.openDirectory(directory)) {

@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.testsupport.BenchmarkComparison;
 import io.understudy.testsupport.FreePorts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +25,20 @@ class FileBenchmarkTest {
 
     private static final int FILES_PER_RUN = 20_000;
 
+    /** OpenSSH with the same cipher, and its server on a pipe instead of a port. */
+    private static final String SSH =
+            """
+            ssh-keygen -qt ed25519 -N '' -f key
+            [ "$(id -u)" != 0 ] || mkdir -p /run/sshd
+            cat > ssh_config <<END
+            ProxyCommand /usr/sbin/sshd -i -f /dev/null -h $PWD/key -o StrictModes=no -o AuthorizedKeysFile=$PWD/key.pub
+            IdentityFile $PWD/key
+            Ciphers aes128-gcm@openssh.com
+            UserKnownHostsFile $PWD/known
+            StrictHostKeyChecking accept-new
+            END
+            """;
+
     @TempDir Path directory;
 
     private int additions;
@@ -29,19 +47,22 @@ class FileBenchmarkTest {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void manyFilesAndALargeOneFitIntoASmallHeap() throws Throwable {
         Files.createDirectories(directory.resolve("alpha/site"));
-        int port = FreePorts.next();
-        Process standby = TestNode.startProcess(directory.resolve("beta"), port, 0, "standby");
+        int port = FreePorts.block(4);
+        Trees.sh(directory, SSH);
+        Process standby = start("beta", port);
         Process active = null;
         try {
             assertEquals("ready", standby.inputReader().readLine());
-            active = TestNode.startProcess(directory.resolve("alpha"), 0, port, "active");
+            active = start("alpha", port);
             assertEquals("ready", active.inputReader().readLine());
-            measure("20,000 new files of 1 KB", active, FileBenchmarkTest::writeSmallFiles);
-            measure("no change among 100,000 files", active, added -> {});
+            measureDelay("a small file in a small tree", active);
             measure(
                     "a file of 500 MB",
                     active,
                     added -> Trees.sh(directory, "head -c 500M /dev/urandom > added"));
+            measure("20,000 new files of 1 KB", active, FileBenchmarkTest::writeSmallFiles);
+            measure("no change among 100,000 files", active, added -> {});
+            measureDelay("a small file among 100,000", active);
             Trees.sh(directory, "diff -r -x .understudy alpha/site beta/site");
         } finally {
             standby.destroyForcibly().waitFor();
@@ -50,6 +71,34 @@ class FileBenchmarkTest {
             }
         }
         Trees.sh(directory, "rm -r alpha beta rsync");
+    }
+
+    private Process start(String node, int port) throws IOException {
+        return TestNode.java(BenchmarkNode.class, directory.resolve(node).toString(), "" + port)
+                .redirectError(directory.resolve(node + ".log").toFile())
+                .start();
+    }
+
+    /** Times single files until the standby's index, which it stores last, has changed too. */
+    private void measureDelay(String what, Process active) throws Exception {
+        TestNode.sync(active);
+        Path index =
+                Path.of(Trees.sh(directory, "ls $PWD/beta/file-replication/web/*/index").strip());
+        List<Long> millis = new ArrayList<>();
+        for (int i = 0; i < 21; i++) {
+            Thread.sleep(700);
+            String name = "site/" + ++additions;
+            long size = Files.size(index);
+            Files.writeString(directory.resolve("alpha/" + name), "small");
+            long began = System.nanoTime();
+            while (!Files.exists(directory.resolve("beta/" + name)) || Files.size(index) == size) {
+                Thread.sleep(1);
+            }
+            millis.add((System.nanoTime() - began) / 1_000_000);
+        }
+        Collections.sort(millis);
+        System.out.printf(
+                "%s: median %d ms, longest %d ms%n", what, millis.get(10), millis.get(20));
     }
 
     private static void writeSmallFiles(Path tree) throws Exception {
@@ -66,7 +115,7 @@ class FileBenchmarkTest {
     }
 
     /**
-     * rsync syncs once at its end, so unlike ours its files are not safe from a power cut before.
+     * Both sync each file before they rename it, and the directories at the end.
      *
      * @param prepare creates what a run adds to the tree, if anything
      */
@@ -83,7 +132,9 @@ class FileBenchmarkTest {
             }
             TestNode.sync(active);
             long ours = System.nanoTime();
-            Trees.sh(directory, "rsync -a --exclude /.understudy alpha/site/ rsync; sync -f .");
+            Trees.sh(
+                    directory,
+                    "rsync -aAX --fsync -e 'ssh -F ssh_config' --exclude /.understudy alpha/site/ standby:$PWD/rsync; sync -f .");
             seconds.add((ours - began) / 1e9, (System.nanoTime() - ours) / 1e9);
         }
         System.out.println(seconds);

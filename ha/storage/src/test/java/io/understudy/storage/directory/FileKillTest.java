@@ -74,7 +74,11 @@ class FileKillTest {
 
     private static void awaitTransfer(Path target) throws InterruptedException {
         for (int i = 0; i < 1000; i++) {
-            String[] staged = target.resolve(DirectoryState.STAGING).toFile().list();
+            String[] staged =
+                    target.resolve(DirectoryState.MARKER)
+                            .resolve(DirectoryState.STAGING)
+                            .toFile()
+                            .list();
             if (staged != null && staged.length > 0) {
                 return;
             }
