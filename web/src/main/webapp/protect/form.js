@@ -3,31 +3,26 @@
 import { h } from "../page/dom.js";
 import { field, formErrors, select, textInput } from "../page/field.js";
 import { t } from "../page/text.js";
-import { isRunning } from "./checks.js";
 
 /**
  * @import { FieldError } from "../page/field.js"
- * @import { Inventory } from "./checks.js"
- * @import { Plan } from "./plan.js"
- * @typedef {{ plan: Plan, inventory: Inventory[], errors: FieldError[] }} FormState
+ * @import { Inventory, Plan } from "./plan.js"
+ * @typedef {{ plan: Plan, inventory: Inventory[], profiles: string[], errors: FieldError[] }} FormState
  */
 
-export const APPLICATION_FIELDS = ["home", "backup", "kind", "unit", "command", "name", "probe", "target"];
+export const APPLICATION_FIELDS = ["home", "backup", "kind", "unit", "command", "name", "probe", "target", "expect"];
 const DATA_FIELDS = ["database", "engine", "adopt", "port", "directories", "address"];
 
 /** @type {Record<string, string>} */
-export const ENGINES = { postgresql: "PostgreSQL", mariadb: "MariaDB", mysql: "MySQL" };
+const ENGINES = { postgresql: "PostgreSQL", mariadb: "MariaDB", mysql: "MySQL" };
 
 /** @type {Record<string, string>} */
 const PROBE_EXAMPLES = { http: "http://127.0.0.1/", tcp: "127.0.0.1:8000", command: "/opt/shop/bin/check" };
 
 /** @returns {Plan} */
 export const emptyPlan = () => ({
-  ...Object.fromEntries([...APPLICATION_FIELDS, ...DATA_FIELDS].map((name) => [name, ""])), kind: "systemd", probe: "http", engine: "postgresql",
+  ...Object.fromEntries([...APPLICATION_FIELDS, ...DATA_FIELDS].map((name) => [name, ""])), kind: "systemd", probe: "auto", database: "auto", engine: "postgresql",
 });
-
-/** @param {string} unit */
-const nameOf = (unit) => unit.replace(/\.service$/, "").replace(/[^\w-]+/g, "-");
 
 /** @param {FormState} state */
 const servers = ({ inventory, plan }) => inventory.find(({ node }) => node === plan.home)?.databases ?? [];
@@ -43,13 +38,11 @@ export function edit(state, name, value) {
   if (plan[name] === value) {
     return;
   }
-  if (name === "unit" && ["", nameOf(plan.unit)].includes(plan.name)) {
-    plan.name = nameOf(value);
-  } else if (name === "probe") {
+  if (name === "probe") {
     plan.target = "";
   } else if (name === "home") {
     plan.backup = inventory.find(({ node }) => node !== value)?.node ?? "";
-    plan.database = "";
+    plan.database = "auto";
   } else if (name === "database") {
     const server = servers(state).find(({ directory }) => directory === value);
     Object.assign(plan, { engine: server?.engine ?? plan.engine, adopt: server?.directory ?? "", port: String(server?.port ?? "") });
@@ -58,17 +51,13 @@ export function edit(state, name, value) {
 }
 
 /** @param {FormState} state */
-function unitSelect({ plan: { home, backup, unit }, inventory }) {
-  const hosts = inventory.filter(({ node }) => node === home || node === backup);
-  const names = [...new Set(hosts.flatMap(({ units }) => units.map(({ name }) => name)))].sort();
-  /** @type {(label: string, running: boolean) => unknown} */
-  const group = (label, running) => {
-    const members = names.filter((name) => isRunning(inventory, home, name) === running);
-    return members.length > 0 && h("optgroup", { label, "data-key": members.join() },
-      members.map((name) => h("option", { value: name, selected: name === unit }, name)));
-  };
+function unitSelect({ plan: { home, unit }, inventory, profiles }) {
+  const running = inventory.filter(({ node }) => node === home).flatMap(({ units }) => units).filter((one) => one.running).map(({ name }) => name);
+  /** @type {(label: string, names: string[]) => unknown} */
+  const group = (label, names) => names.length > 0 && h("optgroup", { label, "data-key": names.join() },
+    names.map((name) => h("option", { value: name, selected: name === unit }, name)));
   return h("select", { required: true }, h("option", { value: "" }, t("protect.choose")),
-    group(t("protect.units-running", { node: home }), true), group(t("protect.units-other"), false));
+    group(t("protect.profiles"), profiles), group(t("protect.units-running", { node: home }), running));
 }
 
 /**
@@ -97,11 +86,12 @@ export function applicationFields(state) {
       labelled("kind", select(options("kind", ["systemd", "process"]), plan.kind)),
       plan.kind === "systemd" ? labelled("unit", unitSelect(state), "protect.unit-hint", plan.home)
         : labelled("command", textInput(plan.command, { required: true, placeholder: "/opt/shop/bin/server --port 8000" }), "protect.command-hint"),
-      labelled("name", textInput(plan.name, { required: true, maxlength: 100 }), "protect.name-hint", plan.unit)),
+      labelled("name", textInput(plan.name, { required: plan.kind !== "systemd", maxlength: 100 }), "protect.name-hint")),
     section("protect.health",
-      labelled("probe", select(options("probe", ["http", "tcp", "command", "none"]), plan.probe), plan.probe === "none" ? "protect.no-probe" : undefined),
-      plan.probe !== "none"
-        && labelled("target", textInput(plan.target, { required: true, placeholder: PROBE_EXAMPLES[plan.probe] }), `protect.target-${plan.probe}`, plan.probe)),
+      labelled("probe", select(options("probe", ["auto", "http", "tcp", "command", "none"]), plan.probe), plan.probe === "none" ? "protect.no-probe" : undefined),
+      plan.probe in PROBE_EXAMPLES
+        && labelled("target", textInput(plan.target, { required: true, placeholder: PROBE_EXAMPLES[plan.probe] }), `protect.target-${plan.probe}`, plan.probe),
+      plan.probe === "http" && labelled("expect", textInput(plan.expect))),
     inventory.filter(({ complete }) => !complete).map(({ node }) => h("p", { class: "because" }, t("protect.not-listed", { node }))),
     formErrors(errors, APPLICATION_FIELDS),
   ];
@@ -115,8 +105,8 @@ export function dataFields(state) {
   return [
     section("protect.data",
       labelled("directories", h("textarea", { rows: 3, spellcheck: "false", autocapitalize: "none", placeholder: "/var/www" }, plan.directories), "protect.directories-hint"),
-      labelled("database", select([["", t("protect.database-none")], ...found, ["other", t("protect.database-other")]], plan.database), "protect.database-hint"),
-      plan.database !== "" && [
+      labelled("database", select([["auto", t("protect.probe-auto")], ["", t("protect.database-none")], ...found, ["other", t("protect.database-other")]], plan.database), "protect.database-hint"),
+      !["", "auto"].includes(plan.database) && [
         labelled("engine", select(Object.entries(ENGINES), plan.engine), undefined, plan.database),
         labelled("adopt", textInput(plan.adopt, { required: true }), undefined, plan.database),
         labelled("port", textInput(plan.port, { inputmode: "numeric" }), undefined, plan.database),

@@ -1,6 +1,5 @@
-// The wizard that protects a site's own application. It adds one instance to the group file, through the route of `apply`.
+// The wizard that protects a site's own application. It shows and applies the same plan as `understudy protect`.
 
-import { sent } from "../page/change.js";
 import { h, morph } from "../page/dom.js";
 import { readEvidence } from "../page/evidence.js";
 import { errorsOf, focusFirstError, onSubmit } from "../page/field.js";
@@ -9,10 +8,10 @@ import { loading } from "../page/loading.js";
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { request } from "../page/request.js";
-import { t } from "../page/text.js";
+import { message, t } from "../page/text.js";
 import { stepList } from "../page/wizard.js";
-import { check, checkAndCompare } from "./checks.js";
 import { APPLICATION_FIELDS, applicationFields, dataFields, edit, emptyPlan } from "./form.js";
+import { check, requestOf, valuesOf } from "./plan.js";
 import { progress } from "./progress.js";
 import { review } from "./review.js";
 
@@ -22,7 +21,9 @@ import { review } from "./review.js";
  * @property {boolean} entered whether the user's permissions are known
  * @property {boolean} busy
  * @property {string | null} silent why the data could not be loaded
- * @property {import("./checks.js").Preview} [preview]
+ * @property {import("./plan.js").Preview} [preview]
+ * @property {string} [discovered] the application and node whose paths were filled in
+ * @property {boolean} [starting] whether the node may still undo it
  * @property {import("./progress.js").Instance} [instance]
  * @property {Awaited<ReturnType<typeof readEvidence>>} [evidence]
  */
@@ -35,20 +36,20 @@ const appliedName = () => new URLSearchParams(location.search).get("name") ?? ""
 const allowed = () => may("configuration.commands");
 
 /** @type {PageState & import("./form.js").FormState} */
-const model = { step: appliedName() ? "progress" : "application", entered: false, busy: false, silent: null, plan: emptyPlan(), inventory: [], errors: [] };
+const model = { step: appliedName() ? "progress" : "application", entered: false, busy: false, silent: null, plan: emptyPlan(), inventory: [], profiles: [], errors: [] };
 
 /** @param {string} label */
 function buttons(label) {
   const waiting = model.step === "review" ? "protect.applying" : "pairing.asking";
   return h("p", { class: "buttons", "data-key": "buttons" },
     model.step !== "application" && h("button", { id: "back", type: "button", class: "quiet", disabled: model.busy }, t("pairing.before")),
-    h("button", { id: "next", type: "submit", class: "main", disabled: model.busy }, t(model.busy ? waiting : label, model.plan)));
+    h("button", { id: "next", type: "submit", class: "main", disabled: model.busy }, t(model.busy ? waiting : label, { name: model.preview?.name })));
 }
 
 function contents() {
   const { step, inventory, instance, preview, errors } = model;
   if (step === "progress" && instance) {
-    return progress(instance, model.evidence);
+    return progress({ ...instance, promotable: instance.promotable && !model.starting }, model.evidence);
   }
   if (step === "progress" || inventory.length === 0) {
     return !model.silent && loading();
@@ -58,7 +59,7 @@ function contents() {
   }
   const attributes = { id: "application", "data-key": step, "aria-label": t(`protect.step-${step}`) };
   if (step === "review" && preview) {
-    return [review(model, preview), h("form", attributes, buttons("protect.apply"))];
+    return [review(preview), h("form", attributes, buttons("protect.apply"))];
   }
   return h("form", { ...attributes, class: "card" }, step === "data" ? dataFields(model) : applicationFields(model),
     buttons(errors.length > 0 ? "protect.again" : "protect.check"));
@@ -75,11 +76,25 @@ function draw() {
 }
 
 async function readInventory() {
+  model.profiles = await request("GET", "applications/profiles");
   model.inventory = await request("GET", "pairing/inventory");
   edit(model, "home", model.plan.home || model.inventory[0].node);
 }
 
 async function readProgress() {
+  const node = new URLSearchParams(location.search).get("node");
+  if (node) {
+    const change = await ask(`applications/${encodeURIComponent(appliedName())}/protection?node=${encodeURIComponent(node)}`);
+    model.starting = change.stage !== "PROTECTED";
+    if (change.stage === "FAILED") {
+      history.replaceState(null, "", "?");
+      Object.assign(model, { step: "application", errors: [{ field: "", problem: message(change) }] });
+      return;
+    }
+    if (!model.starting) {
+      history.replaceState(null, "", `?name=${encodeURIComponent(appliedName())}`);
+    }
+  }
   const instance = (await ask(`cluster?instance=${encodeURIComponent(appliedName())}`)).groups[0]?.instances[0];
   model.evidence = instance && await readEvidence(instance);
   model.instance = instance;
@@ -100,20 +115,24 @@ async function poll() {
 async function advance() {
   const { step, preview, plan } = model;
   if (step === "review" && preview) {
-    await sent(preview.document, preview.version, false);
-    history.replaceState(null, "", `?name=${encodeURIComponent(plan.name)}`);
+    await request("POST", "applications", { ...requestOf(plan, true), confirmed: preview.digest });
+    history.replaceState(null, "", `?${new URLSearchParams({ name: preview.name, node: preview.home })}`);
     return "progress";
   }
   const checked = { ...plan };
   await readInventory();
-  const result = step === "data" ? await checkAndCompare(checked, model.inventory)
-    : await check({ ...checked, database: "", directories: "", address: "" }, model.inventory);
+  const result = await check(checked, step === "data");
   Object.assign(model, result);
-  // The preview must show what will be applied, so an edit during the check needs another check.
-  if (result.preview && Object.keys(plan).every((name) => plan[name] === checked[name])) {
-    return STEPS[STEPS.indexOf(step) + 1];
+  if (result.errors.some(({ field }) => APPLICATION_FIELDS.includes(field))) {
+    return "application";
   }
-  return result.errors.some(({ field }) => APPLICATION_FIELDS.includes(field)) ? "application" : step;
+  const chosen = [checked.home, checked.kind, checked.unit].join();
+  if (model.discovered !== chosen) {
+    model.discovered = chosen;
+    plan.directories = valuesOf(result.preview, "files").join("\n");
+  }
+  // The preview must show what will be applied, so an edit during the check needs another check.
+  return step === "data" && result.errors.length === 0 && Object.keys(plan).every((name) => plan[name] === checked[name]) ? "review" : "data";
 }
 
 /** @param {string} step */

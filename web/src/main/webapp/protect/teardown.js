@@ -1,21 +1,20 @@
 // Ending protection: of one instance, or of a whole pair. Each action first shows what becomes of services and data.
 
-import { sent } from "../page/change.js";
-import { commandBlock, withCommands } from "../page/command.js";
+import { withCommands } from "../page/command.js";
 import { closeButton, isAsking, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { form } from "../page/form.js";
-import { refused } from "../page/frame.js";
+import { pause, refused } from "../page/frame.js";
 import { linkTo } from "../page/headline.js";
 import { may } from "../page/me.js";
 import { Refusal } from "../page/node.js";
 import { request } from "../page/request.js";
-import { t } from "../page/text.js";
-import { asYaml } from "../page/yaml.js";
-import { withoutInstance } from "./plan.js";
+import { message, t } from "../page/text.js";
 
 /**
- * @import { GroupFile, InstanceEntry } from "./plan.js"
+ * @typedef {{ name: string, addresses?: string[], services?: { kind: string, start?: string[] }[],
+ *   databases?: { name: string, adopt?: string, protection?: string }[], files?: { path: string }[] }} InstanceEntry
+ * @typedef {{ group: string, nodes: string[], instances: InstanceEntry[] }} GroupFile
  * @typedef {{ name: string, nodes: string[], instances: { name: string, active: string | null }[] }} Group
  */
 
@@ -86,16 +85,6 @@ async function askUnpair(name) {
 }
 
 /**
- * Returns the commands that hand the instance's units back to systemd.
- * @param {InstanceEntry} instance
- * @param {string} node
- */
-function unitCommands({ services = [] }, node) {
-  const units = services.flatMap(({ unit }) => unit ?? []).map((unit) => unit.includes("\\") ? `'${unit}'` : unit);
-  return units.length > 0 ? [h("p", {}, t("teardown.run-yourself", { node })), commandBlock(`systemctl enable --now ${units.join(" ")}`)] : [];
-}
-
-/**
  * @param {string} groupName
  * @param {string} name
  */
@@ -111,32 +100,30 @@ async function askRemoval(groupName, name) {
   if (instance.services?.some(({ kind, start }) => kind === "users" || start?.[0] === "understudy")) {
     throw refusal(t("teardown.built-in", { name }));
   }
-  if (!active && instance.databases?.some(({ adopt }) => adopt)) {
-    throw refusal(t("teardown.not-active", { name }));
-  }
-  const { group, placeholder } = withoutInstance(state.group, instance);
-  if (placeholder === name) {
-    throw refusal(t("teardown.placeholder", { name }));
-  }
-  const document = asYaml([group]);
-  await sent(document, state.version, true);
   if (isAsking()) {
     return;
   }
   const node = active ?? t("teardown.last-active");
   form(t("teardown.remove-title", { name }), [
-    h("p", {}, h("strong", {}, t("teardown.stops", { name }))),
+    h("p", {}, h("strong", {}, t("teardown.stops", { name, node }))),
     list([
       instance.addresses && t("teardown.addresses", { names: instance.addresses.join(", ") }),
       ...dataEffects("teardown.remove", [instance], { node }),
-      placeholder && t("teardown.placeholder", { name: placeholder }),
     ]),
   ], t("teardown.remove"), async () => {
     if (activeIn(await readGroup(groupName)) !== active) {
       throw refusal(t("teardown.changed", { name }));
     }
-    await sent(document, state.version, false);
-    inform(t("teardown.removed", { name }), unitCommands(instance, node), () => location.assign("index.html"));
+    const path = `applications/${encodeURIComponent(name)}/protection`;
+    let change = await request("DELETE", path);
+    while (change.stage === "RELEASING") {
+      await pause(1000);
+      change = await request("GET", `${path}?node=${change.node}`);
+    }
+    if (change.stage === "FAILED") {
+      throw refusal(message(change));
+    }
+    inform(t("teardown.removed", { name }), [h("p", {}, t("teardown.check-boot", change))], () => location.assign("index.html"));
   }, undefined);
 }
 

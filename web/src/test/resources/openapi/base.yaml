@@ -79,6 +79,10 @@ components:
     GroupTree:
       properties:
         group: { description: "A group file; its keys are in docs/reference/group-file.md" }
+    ProtectRequest:
+      properties:
+        probe: { description: "A probe as in docs/reference/group-file.md; empty for none" }
+        database: { description: "A database as in docs/reference/group-file.md; empty for none" }
     NoticesView:
       properties:
         settings: { description: "The alert settings; their keys are in docs/operate/alerts.md" }

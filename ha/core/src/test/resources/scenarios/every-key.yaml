@@ -35,7 +35,7 @@
         - name: unit
           kind: systemd
           unit: web@1.service
-          probe: { http: "http://127.0.0.1/" }
+          probe: { http: "http://127.0.0.1/", expect: Welcome }
           critical: true
           delay: 5s
           restarts: 3
@@ -116,7 +116,9 @@
           backup: true
           transfer: true
           restore: true
-        - name: other
+          jobs: [report.timer, /etc/cron.d/report]
+      compare: [/etc/php]
+    - name: other
           engine: command
           protection: cold
           directory: /srv/other
@@ -140,6 +142,8 @@
         bandwidth: 50
         key-file: /key
         late-after: 26h
+      jobs: [report.timer, /etc/cron.d/report]
+      compare: [/etc/php]
     - name: other
       home: beta
       ports: [443]

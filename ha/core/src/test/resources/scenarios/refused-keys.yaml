@@ -127,7 +127,7 @@
 - at: 0.instances.0.services.2.unit
   write: web
   says:
-    - "[0].instances[0].services[2].unit is 'web': write NAME.service"
+    - "[0].instances[0].services[2].unit is 'web': write NAME.service; a timer belongs under 'jobs:'"
 - at: 0.instances.0.services.2.unit
   says:
     - "[0].instances[0].services[2].unit is missing: write the unit, like nginx.service"

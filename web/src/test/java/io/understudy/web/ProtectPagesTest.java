@@ -4,14 +4,18 @@ import static io.understudy.web.ConsoleUser.MARKUP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.understudy.json.Json;
+import io.understudy.core.instance.InstanceName;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.node.face.ProtectRequest;
+import io.understudy.node.face.ProtectionPlan.PlanEntry;
+import io.understudy.node.face.ProtectionProgress.ProtectionStage;
+import io.understudy.text.Phrase;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.Pair;
 import io.understudy.web.node.RememberingNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +68,8 @@ class ProtectPagesTest {
     void reset() {
         node.reset();
         node.shapes.clear();
+        node.applications.done.clear();
+        node.applications.stage = ProtectionStage.PROTECTED;
         node.members = Pair.members("HEARD");
         node.groups = Pair.group(activeOn("nms", "alpha"));
         node.inForce = new ConfigurationView("2.1", GROUP);
@@ -75,10 +81,6 @@ class ProtectPagesTest {
         return Pair.instance(instance, active, "GOOD", "normal");
     }
 
-    private static JsonNode group() throws Exception {
-        return Json.STRICT.valueToTree(node.tree("campus").group());
-    }
-
     private static void choose(String name, String value) {
         browser.until("document.getElementById('field-" + name + "')");
         browser.choose("#field-" + name, value);
@@ -86,44 +88,38 @@ class ProtectPagesTest {
 
     @Test
     void problemsAppearAtTheirFieldsAndNothingChangesBeforeTheReview() throws Exception {
-        JsonNode before = group();
         user.visit("protect.html");
-        choose("unit", "shop.service");
-        user.enter("name", MARKUP);
-        user.enter("target", "localhost");
-        browser.click(NEXT);
-        user.seesError("unit", "already belongs to instance nms");
-        user.seesError("name", MARKUP);
-        user.seesError("target", "localhost");
-
-        node.hosts.unfit = true;
-        choose("unit", "nginx.service");
-        user.enter("name", "nms");
-        user.enter("target", "http://127.0.0.1/");
-        browser.click(NEXT);
-        user.seesError("unit", "systemctl stop nginx.service");
-        user.seesError("name", "Choose a new name");
-        browser.look("protect-application");
-        node.hosts.unfit = false;
+        choose("unit", "nginx");
         user.enter("name", "log");
+        node.applications.obstacles =
+                List.of(
+                        new PlanEntry(
+                                "application",
+                                "",
+                                Phrase.of("protect.no-package", "beta", "apt install nginx")),
+                        new PlanEntry("name", "", Phrase.of("protect.name-taken", MARKUP)));
         browser.click(NEXT);
+        user.seesError("unit", "apt install nginx");
+        user.seesError("name", MARKUP);
+        browser.look("protect-application");
 
-        choose("database", POSTGRES);
-        user.enter("directories", "www\n/var/lib/postgresql\n/srv/nms/uploads");
-        user.enter("address", "10.77.0.10/24");
+        node.applications.obstacles =
+                List.of(new PlanEntry("files", "", Phrase.of("files.missing", "/var/www")));
         browser.click(NEXT);
-        user.seesError("directories", "www is not an absolute path");
-        user.seesError("directories", "/var/lib/postgresql overlaps the database");
-        user.seesError("directories", "/srv/nms/uploads overlaps the replicated directory");
-        user.seesError("address", "nms");
+        user.seesError("directories", "mkdir -p /var/www");
+        browser.until("document.getElementById('field-directories').value === '/var/www'");
         browser.look("protect-data");
+
+        node.applications.obstacles = List.of();
+        choose("database", POSTGRES);
         user.enter("directories", "/var/www\n\n/etc/nginx ");
         user.enter("address", "10.77.0.100/24");
         browser.click(NEXT);
         user.sees("#data-preview", "The data on alpha is kept. The data on beta is set aside");
-        user.sees("#effects", "nginx.service restarts once on alpha");
+        user.sees("#data-preview", "profile nginx");
+        user.sees("#effects", "last seconds");
         browser.look("protect-review");
-        assertEquals(before, group());
+        assertEquals(List.of(), node.applications.done);
 
         String state = activeOn("log", "alpha");
         node.groups = Pair.group(state.replace("\"RUNNING\"", "\"FAILED\""));
@@ -134,41 +130,33 @@ class ProtectPagesTest {
         node.groups = Pair.group(state);
         user.sees("main .banner", "log is protected");
         browser.look("protect-done");
-        assertEquals(before.at("/instances/0"), group().at("/instances/0"));
-        JsonNode added = group().at("/instances/1");
-        assertEquals(List.of("/var/www", "/etc/nginx"), added.findValuesAsText("path"));
-        assertEquals(POSTGRES, added.at("/databases/0/adopt").asText());
-        assertEquals(5433, added.at("/databases/0/port").asInt());
+        ProtectRequest sent = (ProtectRequest) node.applications.done.get(0);
+        assertEquals(List.of("/var/www", "/etc/nginx"), sent.files());
+        assertEquals(
+                Map.of("engine", "postgresql", "adopt", POSTGRES, "port", "5433"), sent.database());
+        assertEquals("seen", sent.confirmed());
     }
 
     @Test
-    void aCommandOnTheSecondNodeIsAddedWithoutOverwritingAnotherUsersChange() throws Exception {
+    void aCommandThatWasUndoneReturnsToTheFormWithTheCause() throws Exception {
         user.visit("protect.html");
         choose("home", "beta");
         choose("kind", "process");
         choose("probe", "none");
         user.enter("command", "/opt/serve --title 'a: b'");
         user.enter("name", "shop");
-        node.members = Pair.members("GONE");
-        browser.click(NEXT);
-        user.seesError("home", "beta does not answer");
-        node.members = Pair.members("HEARD");
+
         browser.click(NEXT);
         user.enter("directories", "/srv/shop");
         browser.click(NEXT);
         user.sees("#data-preview", "The data on beta is kept");
 
-        node.inForce = new ConfigurationView("3.1", GROUP.replace("/srv/nms", "/srv/new"));
+        node.applications.stage = ProtectionStage.FAILED;
         browser.click(NEXT);
-        user.sees(".form-errors", "3.1");
-        browser.click(NEXT);
-        user.sees("#data-preview", "/srv/shop");
-        browser.click(NEXT);
-        browser.until("location.search === '?name=shop'");
-
-        assertEquals(List.of("/srv/new", "/srv/shop"), group().findValuesAsText("path"));
-        assertEquals(List.of("alpha", "beta"), group().findValuesAsText("home"));
-        assertEquals("a: b", group().at("/instances/1/services/0/start/2").asText());
+        user.sees(".form-errors", "run on beta as before");
+        assertEquals(
+                List.of("/opt/serve", "--title", "a: b"),
+                ((ProtectRequest) node.applications.done.get(0)).command());
     }
 
     @Test
@@ -201,12 +189,12 @@ class ProtectPagesTest {
         node.groups = Pair.group(activeOn("nms", "beta"));
         user.confirm();
         user.sees("#ask-problem", "has moved");
-        assertEquals(GROUP, node.inForce.document());
+        assertEquals(List.of(), node.applications.done);
 
         node.groups = Pair.group(activeOn("nms", "alpha"));
         user.confirm();
-        user.sees("#ask[open]", "systemctl enable --now shop.service");
-        assertEquals(List.of("nms-released"), group().findValuesAsText("name"));
+        user.sees("#ask[open]", "enabled on alpha");
+        assertEquals(List.of(InstanceName.of("nms")), node.applications.done);
     }
 
     @Test

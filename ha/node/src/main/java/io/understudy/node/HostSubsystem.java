@@ -34,6 +34,7 @@ import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
 import io.understudy.node.status.AddressWatch;
 import io.understudy.node.status.HostFaults;
+import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.directory.FileReplication;
@@ -53,7 +54,8 @@ record HostSubsystem(
         ServedRecord served,
         Instances instances,
         PublishChecks publishing,
-        ContainerImages images) {
+        ContainerImages images,
+        Happenings events) {
 
     private static final System.Logger LOG = System.getLogger(HostSubsystem.class.getName());
 
@@ -149,9 +151,17 @@ record HostSubsystem(
                                 events::filesSetAside,
                                 context.wall(),
                                 context.nanos()),
+                        (instance, since) ->
+                                events.filesMayBeMissing(instance, since, context.wall().instant()),
                         HostHealth.start(spawner, healthThread),
                         publishThreads,
-                        containers,
+                        new SurveyMonitor(
+                                cluster.peering()::node,
+                                new HostChecks(children, context.data()),
+                                containers,
+                                cluster.server(),
+                                cluster.client(),
+                                context.nanos()),
                         clients);
         PublishChecks publishing =
                 new PublishChecks(
@@ -164,7 +174,7 @@ record HostSubsystem(
                         new FeatureChecks(node.name(), cluster.server(), cluster.client()),
                         publishing,
                         new LinkNotices(cluster.peering()));
-        return new HostSubsystem(guard, addresses, served, instances, publishing, images);
+        return new HostSubsystem(guard, addresses, served, instances, publishing, images, events);
     }
 
     private static Stream<Fault> publishingFaults(InstanceLoop loop) {
@@ -191,6 +201,7 @@ record HostSubsystem(
         addresses.start(recoveries);
         HostFaults faults = new HostFaults(context.node().name().value());
         AlarmChecks checks = context.checks();
+        new ApplicationChecks(instances, recoveries, events).register(checks);
         checks.register("load", CHECK_INTERVAL, () -> faults.load(HostLoad.THIS_HOST.lasting()));
         checks.register("route-expiry", Duration.ofSeconds(30), publishing::slowWithdrawals);
         checks.register(
@@ -198,7 +209,8 @@ record HostSubsystem(
         checks.register(
                 "containers",
                 ContainerAlarms.INTERVAL,
-                new ContainerAlarms(context.node().name(), instances.containers(), images)::check);
+                new ContainerAlarms(context.node().name(), instances.surveys().containers(), images)
+                        ::check);
         checks.register(
                 "guard",
                 CHECK_INTERVAL,

@@ -19,6 +19,8 @@ import io.understudy.node.pairing.HostDesk;
 import io.understudy.node.pairing.Invitations;
 import io.understudy.node.pairing.PairDesk;
 import io.understudy.node.pairing.ServingLook;
+import io.understudy.node.protect.ApplicationService;
+import io.understudy.node.protect.ProtectContext;
 import io.understudy.node.service.ServiceLogs;
 import io.understudy.node.status.ClusterViews;
 import io.understudy.node.task.ClusterTasks;
@@ -58,6 +60,7 @@ record NodeApiFactory(
                         events,
                         groups);
         ServiceForwarder.listen(cluster.server(), services::executeHere);
+        PairDesk pairing = pairing();
         return new Node(
                 views,
                 status.alarms().exchange(),
@@ -86,7 +89,7 @@ record NodeApiFactory(
                                 events,
                                 executors.timer())),
                 hosts(),
-                pairing(),
+                pairing,
                 splits.service(),
                 host.publishing(),
                 procedures.upgrades(),
@@ -95,7 +98,23 @@ record NodeApiFactory(
                         procedures.tasks(),
                         cluster.server(),
                         cluster.client(),
-                        () -> AlarmSubsystem.onlinePeers(cluster)));
+                        () -> AlarmSubsystem.onlinePeers(cluster)),
+                new ApplicationService(
+                        new ProtectContext(
+                                node,
+                                context.data(),
+                                host.instances().children(),
+                                peering,
+                                configurations,
+                                groups,
+                                pairing,
+                                views,
+                                recovery.recoveries(),
+                                events,
+                                context.wall(),
+                                context.nanos()),
+                        cluster.server(),
+                        context.checks()));
     }
 
     /** Creates the interface for cold standby, access control and alerts. */

@@ -1,6 +1,7 @@
 package io.understudy.node;
 
 import io.understudy.cluster.member.ReleaseSwitch;
+import io.understudy.node.procedure.AdoptedWrites;
 import io.understudy.node.procedure.ClientProbes;
 import io.understudy.node.procedure.ProcedureContext;
 import io.understudy.node.procedure.ProcedureRepository;
@@ -46,7 +47,12 @@ record ProcedureSubsystem(
                                         new ClientProbes(
                                                 context.data(),
                                                 recovery.recoveries(),
-                                                cluster.peering()::node),
+                                                cluster.peering()::node,
+                                                new AdoptedWrites(
+                                                        context.node().name(),
+                                                        recovery.recoveries(),
+                                                        cluster.server(),
+                                                        cluster.client())),
                                         new ServerCrash(cluster.server(), cluster.client())));
         context.checks().register("upgrade", INTERVAL, new UpgradeRunner(shared, releases)::tick);
         context.checks()

@@ -68,6 +68,10 @@ import io.understudy.cli.presence.UserCommands;
 import io.understudy.cli.procedure.RehearseCommands;
 import io.understudy.cli.procedure.TasksCommand;
 import io.understudy.cli.procedure.UpgradeCommand;
+import io.understudy.cli.protect.DatabaseRestartCommand;
+import io.understudy.cli.protect.ProtectCommand;
+import io.understudy.cli.protect.RecoverFilesCommand;
+import io.understudy.cli.protect.UnprotectCommand;
 import io.understudy.cli.publish.PublishCheckCommand;
 import io.understudy.cli.services.DisableCommand;
 import io.understudy.cli.services.EnableCommand;
@@ -137,6 +141,8 @@ final class CommandTable {
         tree.add("instance split", SplitCommands::new, "split");
         tree.add("instance replay", ReplayCommand::new, "replay");
         tree.add("instance sync-files", FileSyncCommand::new, "files sync");
+        tree.add("instance recover-files", RecoverFilesCommand::new, "files recover");
+        tree.add("instance unprotect", UnprotectCommand::new);
     }
 
     private static void setup(CommandTree tree) {
@@ -144,6 +150,7 @@ final class CommandTable {
         tree.add("demo", c -> new DemoCommand(c, StatusScreen::lines));
         tree.add("setup", c -> new SetupCommand(c, System.in));
         tree.add("join", JoinCommand::new);
+        tree.add("protect", ProtectCommand::new);
         tree.add("config", ConfigCommands::create);
         tree.add("config apply", ApplyCommand::new, "apply");
         tree.add("config import", GROUP);
@@ -196,6 +203,7 @@ final class CommandTable {
         tree.add("db status", DatabaseStatusCommand::new);
         tree.add("db shell", c -> new DatabaseShellCommand(c, System.in));
         tree.add("db dump", DatabaseDumpCommand::new);
+        tree.add("db restart", DatabaseRestartCommand::new);
         tree.add("db resync", c -> new ActionCommand(c, "resync"));
         tree.add("db set-aside", SetAsideListCommand::new);
         tree.add("db drop-set-aside", SetAsideDropCommand::new);

@@ -502,7 +502,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected if omitted"
+        description: "Such as GB18030; detected by default"
         schema:
           type: "string"
       - name: "columns"
@@ -1659,6 +1659,163 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/AlarmsView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/applications:
+    post:
+      tags:
+      - "applications"
+      operationId: "applicationProtect"
+      summary: "Protect an application"
+      description: "Refused if the plan has obstacles, or is not the `confirmed` one. It is undone if the application does not start."
+      x-permission: "configuration.commands"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProtectRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProtectionProgress"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/applications/plan:
+    post:
+      tags:
+      - "applications"
+      operationId: "applicationPlan"
+      summary: "Plan the protection of an application"
+      description: "Examines both hosts and runs the probe. It changes nothing."
+      x-permission: "configuration.commands"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProtectRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProtectionPlan"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/applications/profiles:
+    get:
+      tags:
+      - "applications"
+      operationId: "applicationProfiles"
+      summary: "List the application profiles of this node"
+      x-permission: "configuration.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  type: "string"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/applications/{name}/protection:
+    get:
+      tags:
+      - "applications"
+      operationId: "applicationProgress"
+      summary: "Get the progress of the start or end of a protection"
+      description: "`node` is that of the first answer."
+      x-permission: "cluster.read"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      - name: "node"
+        in: "query"
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProtectionProgress"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "applications"
+      operationId: "applicationUnprotect"
+      summary: "Remove an instance, and leave its application running on the active node"
+      x-permission: "configuration.commands"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProtectionProgress"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/applications/{name}/recover-files:
+    post:
+      tags:
+      - "applications"
+      operationId: "applicationRecoverFiles"
+      summary: "Bring back the files that a failed node had not sent, where their paths are free"
+      x-permission: "configuration.commands"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FileRecovery"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/applications/{name}/restart-standby:
+    post:
+      tags:
+      - "applications"
+      operationId: "applicationRestartStandby"
+      summary: "Restart the databases of an instance on its standby"
+      description: "A standalone instance is restarted in place."
+      x-permission: "instance.move"
+      parameters:
+      - name: "name"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StandbyRestart"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/audit:
@@ -2916,7 +3073,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected if omitted"
+        description: "Such as GB18030; detected by default"
         schema:
           type: "string"
       - name: "columns"
@@ -5069,7 +5226,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Like GB18030; default: detected"
+        description: "Such as GB18030; detected by default"
         schema:
           type: "string"
       - name: "columns"
@@ -6460,7 +6617,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Like GB18030; left out: found out"
+        description: "Such as GB18030; detected by default"
         schema:
           type: "string"
       - name: "columns"
@@ -11489,6 +11646,30 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/ExplanationSentence"
+    FileRecovery:
+      type: "object"
+      properties:
+        recoveredCount:
+          type: "integer"
+          format: "int64"
+        conflictCount:
+          type: "integer"
+          format: "int64"
+        recovered:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        conflicts:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+      required:
+      - "recoveredCount"
+      - "conflictCount"
     FileSyncView:
       type: "object"
       properties:
@@ -14344,6 +14525,158 @@ components:
       - "serves"
       - "promotable"
       - "lossless"
+    ProtectRequest:
+      type: "object"
+      properties:
+        application:
+          type:
+          - "string"
+          - "null"
+        command:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        name:
+          type:
+          - "string"
+          - "null"
+        home:
+          type:
+          - "string"
+          - "null"
+        backup:
+          type:
+          - "string"
+          - "null"
+        address:
+          type:
+          - "string"
+          - "null"
+        probe:
+          type:
+          - "object"
+          - "null"
+          additionalProperties: {}
+          description: "A probe as in docs/reference/group-file.md; empty for none"
+        files:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        extraFiles:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        jobs:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        database:
+          type:
+          - "object"
+          - "null"
+          additionalProperties: {}
+          description: "A database as in docs/reference/group-file.md; empty for none"
+        confirmed:
+          type:
+          - "string"
+          - "null"
+    ProtectionPlan:
+      type: "object"
+      properties:
+        name:
+          type:
+          - "string"
+          - "null"
+        home:
+          type:
+          - "string"
+          - "null"
+        backup:
+          type:
+          - "string"
+          - "null"
+        entries:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ProtectionPlanPlanEntry"
+        warnings:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ProtectionPlanPlanEntry"
+        obstacles:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ProtectionPlanPlanEntry"
+        notices:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/ExplanationSentence"
+        document:
+          type:
+          - "string"
+          - "null"
+        digest:
+          type:
+          - "string"
+          - "null"
+    ProtectionPlanPlanEntry:
+      type: "object"
+      properties:
+        kind:
+          type:
+          - "string"
+          - "null"
+        value:
+          type:
+          - "string"
+          - "null"
+        reason:
+          type:
+          - "string"
+          - "null"
+        reasonMessage:
+          $ref: "#/components/schemas/Phrase"
+    ProtectionProgress:
+      type: "object"
+      properties:
+        stage:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ProtectionProgressProtectionStage"
+        node:
+          type:
+          - "string"
+          - "null"
+        problem:
+          type:
+          - "string"
+          - "null"
+        problemMessage:
+          $ref: "#/components/schemas/Phrase"
+    ProtectionProgressProtectionStage:
+      type: "string"
+      enum:
+      - "STARTING"
+      - "PROTECTED"
+      - "RELEASING"
+      - "RELEASED"
+      - "FAILED"
     ProtectionView:
       type: "object"
       properties:
@@ -16140,6 +16473,13 @@ components:
           - "null"
           items:
             type: "string"
+    StandbyRestart:
+      type: "object"
+      properties:
+        node:
+          type:
+          - "string"
+          - "null"
     StopRequest:
       type: "object"
       properties:

@@ -91,7 +91,8 @@ final class ModuleRules {
                                             resideOutsideOfPackages(
                                                     "..node.access",
                                                     "..node.face",
-                                                    "..node.alarm")))
+                                                    "..node.alarm",
+                                                    "..node.task")))
                     .because("the rest of node is internal: add a method to NodeAccess");
 
     @ArchTest

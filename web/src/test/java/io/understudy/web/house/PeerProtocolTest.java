@@ -119,6 +119,13 @@ class PeerProtocolTest {
                                 "stream /history/positions",
                                 "stream /tasks",
                                 "stream /service/act",
+                                "stream /service/survey",
+                                "stream /application",
+                                "stream /application/packages",
+                                "stream /files/unsent",
+                                "stream /files/unsent/read",
+                                "stream /files/unsent/done",
+                                "stream /rehearsal/write",
                                 "stream /service/image")),
                 newer,
                 "Callers of a new endpoint must cope with a peer that does not know it; then list it here.");

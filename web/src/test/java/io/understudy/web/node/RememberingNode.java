@@ -113,6 +113,8 @@ public final class RememberingNode
     /** Their hosts. */
     public final FakeHosts hosts = new FakeHosts();
 
+    public final FakeApplications applications = new FakeApplications();
+
     /** What was submitted, in order. */
     public final List<OperatorCommand> commands = new CopyOnWriteArrayList<>();
 
@@ -727,7 +729,8 @@ public final class RememberingNode
                 },
                 procedures,
                 procedures,
-                () -> tasks);
+                () -> tasks,
+                applications);
     }
 
     /** Returns the accounts, sessions and audit log of this node. */

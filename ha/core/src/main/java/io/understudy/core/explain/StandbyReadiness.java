@@ -17,7 +17,8 @@ final class StandbyReadiness {
                     "VOLUME_FAILED",
                     "ADDRESS_FAILED",
                     "PROCESS_FAILED",
-                    "CONTAINER_FAILED");
+                    "CONTAINER_FAILED",
+                    "APPLICATION_FAILED");
 
     private static final List<String> NOT_YET =
             List.of("WATCHING", "LEDGER_UNKNOWN", "COPY_BUSY", "NO_MAJORITY", "PINNED");

@@ -28,6 +28,8 @@ public enum Obstacle {
     PROCESS_FAILED,
     /** This node lacks something that a container needs, such as its image. */
     CONTAINER_FAILED,
+    /** A unit, program or account is missing. */
+    APPLICATION_FAILED,
     /** Stopped on purpose; an operator may say failover. */
     PARKED,
     /** Held for maintenance, and it is not this node's turn. */
@@ -62,6 +64,7 @@ public enum Obstacle {
             case ServiceFacts.ADDRESSES -> ADDRESS_FAILED;
             case ServiceFacts.PROCESSES -> PROCESS_FAILED;
             case ServiceFacts.CONTAINERS -> CONTAINER_FAILED;
+            case ServiceFacts.APPLICATION -> APPLICATION_FAILED;
             default -> VOLUME_FAILED;
         };
     }

@@ -41,6 +41,12 @@ public record ServiceFacts(
     /** The name of the check that this node could start the containers; no service can have it. */
     public static final String CONTAINERS = "container:host";
 
+    /**
+     * The name of the check that this node has the units, programs and accounts; no service can
+     * have it.
+     */
+    public static final String APPLICATION = "application:host";
+
     /** Refuses nulls. */
     public ServiceFacts {
         Objects.requireNonNull(name, "name");

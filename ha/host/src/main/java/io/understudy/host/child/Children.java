@@ -4,7 +4,6 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.process.Child;
 import io.understudy.host.process.ChildKind;
-import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Enclosure;
 import io.understudy.host.process.EnclosureMaker;
 import io.understudy.host.process.Helper;
@@ -290,9 +289,9 @@ public final class Children {
      *
      * @throws IOException if a guard is required and lost: then nothing may be started in it
      */
-    public void hold(InstanceName instance, ControlGroup group)
+    public void hold(InstanceName instance, Enclosure group)
             throws IOException, InterruptedException {
-        awaitGuard(instance, Phrase.of("host.nothing-started", group.directory()));
+        awaitGuard(instance, Phrase.of("host.nothing-started", group.name()));
         guard.group(instance, group.name(), ChildKind.LEASED);
     }
 

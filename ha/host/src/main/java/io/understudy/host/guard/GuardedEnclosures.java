@@ -3,6 +3,7 @@ package io.understudy.host.guard;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.Enclosure;
+import io.understudy.host.process.LeaseGate;
 import io.understudy.host.process.Mark;
 import io.understudy.host.process.MarkedProcesses;
 import java.util.Collection;
@@ -83,7 +84,7 @@ final class GuardedEnclosures {
         return known.entrySet().stream()
                 .filter(one -> one.getValue().equals(new Held(instance, ChildKind.LEASED, false)))
                 .map(Map.Entry::getKey)
-                .filter(enclosure -> enclosure.populated(now))
+                .filter(enclosure -> !(enclosure instanceof LeaseGate) && enclosure.populated(now))
                 .toList();
     }
 

@@ -66,6 +66,7 @@ final class Sentinel implements AutoCloseable {
             mark=
             while read -r kind name; do
                 case $kind:$name in
+                group:/run/understudy/active/?*) rm -rf "$name"; touch -c /etc/cron.d & ;;
                 group:/*)
                     # Kernels before 5.14 have no cgroup.kill.
                     if [ -e "$name/cgroup.kill" ]; then

@@ -2,6 +2,7 @@ package io.understudy.host.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.understudy.core.node.NodeName;
 import io.understudy.text.PhrasedIOException;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -33,6 +34,38 @@ public record ControlGroup(Path directory) implements Enclosure {
             throw new IllegalArgumentException(directory + " is no control group of a service");
         }
         return new ControlGroup(directory);
+    }
+
+    /**
+     * Returns a service's group outside the node's own. Nodes on one host differ in their data
+     * directories.
+     */
+    public static ControlGroup ofService(NodeName node, Path data, String name) {
+        return new ControlGroup(
+                mount().orElse(Path.of("/sys/fs/cgroup"))
+                        .resolve(EnclosureMaker.marks(node.value(), data).node())
+                        .resolve(name));
+    }
+
+    /** Returns whether the group of a process is frozen. */
+    public static boolean isFrozen(long pid) {
+        try {
+            return Files.readAllLines(Path.of("/proc/" + pid + "/cgroup")).stream()
+                    .filter(line -> line.startsWith("0::/"))
+                    .flatMap(
+                            line ->
+                                    mount()
+                                            .map(
+                                                    root ->
+                                                            root.resolve(
+                                                                    line.substring(
+                                                                            "0::/".length())))
+                                            .stream())
+                    .anyMatch(
+                            directory -> new ControlGroup(directory).events().contains("frozen 1"));
+        } catch (IOException gone) {
+            return false;
+        }
     }
 
     /** Returns where the kernel shows control groups of version 2; empty if it does not. */

@@ -2,6 +2,7 @@ package io.understudy.host.process;
 
 import io.understudy.os.process.ProcessId;
 import io.understudy.os.process.ProcessTree;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ public interface Enclosure {
      * @throws IllegalArgumentException if others than a node's processes might live in it
      */
     static Enclosure of(String name) {
+        if (name.matches(LeaseGate.ROOT + "/[^/.][^/]*")) {
+            return new LeaseGate(Path.of(name));
+        }
         return name.startsWith("/") ? ControlGroup.of(name) : Mark.of(name);
     }
 

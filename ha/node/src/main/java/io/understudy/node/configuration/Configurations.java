@@ -349,8 +349,12 @@ public final class Configurations {
         if (!unsupported.isEmpty()) {
             throw new InvalidConfigurationException(unsupported);
         }
-        List<Sentence> notices = hostNotices(wanted);
-        notices.addAll(addressNotices(wanted, before));
+        List<Problem> problems = new ArrayList<>();
+        List<Sentence> notices = hostNotices(wanted, problems);
+        notices.addAll(addressNotices(wanted, before, problems));
+        if (!problems.isEmpty()) {
+            throw new InvalidConfigurationException(problems, notices);
+        }
         publishing
                 .requireReady(wanted, before)
                 .forEach(silent -> notices.add(notice("PUBLISH_NOT_CHECKED", silent)));
@@ -361,13 +365,10 @@ public final class Configurations {
     /**
      * Has every node that is to serve look at its host.
      *
-     * @return which could not be asked
-     * @throws InvalidConfigurationException if one lacks something
+     * @param problems receives what one lacks
      */
-    private List<Sentence> hostNotices(List<GroupConfiguration> groups)
-            throws InvalidConfigurationException {
+    private List<Sentence> hostNotices(List<GroupConfiguration> groups, List<Problem> problems) {
         ServiceChecks.Findings found = hosts.check(groups);
-        List<Problem> problems = new ArrayList<>();
         found.lacks()
                 .forEach(
                         (on, lacks) -> {
@@ -381,9 +382,6 @@ public final class Configurations {
                         });
         AdoptionChecks.Findings servers = adoptions.check(groups, groups());
         problems.addAll(servers.problems());
-        if (!problems.isEmpty()) {
-            throw new InvalidConfigurationException(problems);
-        }
         List<Sentence> notices = new ArrayList<>(FreezeNotices.of(found));
         found.containers().forEach(container -> notices.add(notice(container)));
         notices.addAll(ContainerNotices.of(found));
@@ -421,18 +419,18 @@ public final class Configurations {
     /**
      * What the operator should know of the addresses though nothing is wrong.
      *
-     * @throws InvalidConfigurationException if one cannot come to a node that is to have it
+     * @param problems receives those that cannot come to a node that is to have them
      */
     private List<Sentence> addressNotices(
-            List<GroupConfiguration> groups, List<GroupConfiguration> before)
-            throws InvalidConfigurationException {
+            List<GroupConfiguration> groups,
+            List<GroupConfiguration> before,
+            List<Problem> problems) {
         AddressChecks.Findings found = addresses.check(groups, surroundings(before));
-        if (!found.lacks().isEmpty()) {
-            throw new InvalidConfigurationException(
-                    found.lacks().stream()
-                            .map(lack -> new Problem(lack.field(), lack.sentence(), lack.mend()))
-                            .toList());
-        }
+        found.lacks()
+                .forEach(
+                        lack ->
+                                problems.add(
+                                        new Problem(lack.field(), lack.sentence(), lack.mend())));
         List<Sentence> notices = new ArrayList<>();
         found.elsewhere().forEach(e -> notices.add(notice(e)));
         found.notPermitted().forEach(n -> notices.add(notice("ADDRESSES_NOT_PERMITTED", n)));

@@ -7,7 +7,9 @@ import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.Launch;
 import io.understudy.json.Json;
+import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.CommandResult;
+import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +39,9 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
 
     /** Keeps the output of one command within what is read of it. */
     private static final int INSPECTED_AT_ONCE = 20;
+
+    private static final Pattern DAMAGED =
+            Pattern.compile("checksum|EOF|layer not known|invalid argument|no such file");
 
     private static final int SHORT_ID_LENGTH = 12;
 
@@ -120,9 +125,84 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
                         .toList();
         List<Container> all = new ArrayList<>();
         for (int i = 0; i < ids.size(); i += INSPECTED_AT_ONCE) {
-            all.addAll(inspect(ids.subList(i, Math.min(ids.size(), i + INSPECTED_AT_ONCE))));
+            List<String> some = ids.subList(i, Math.min(ids.size(), i + INSPECTED_AT_ONCE));
+            try {
+                all.addAll(inspect(some));
+            } catch (PhrasedIOException e) {
+                if (isTimeout(e)) {
+                    throw e;
+                }
+                for (String id : some) {
+                    all.addAll(inspectOrName(id));
+                }
+            }
         }
         return all;
+    }
+
+    /** A container that a power loss has damaged cannot be inspected, and does not run. */
+    private List<Container> inspectOrName(String id) throws IOException, InterruptedException {
+        try {
+            return inspect(List.of(id));
+        } catch (PhrasedIOException damaged) {
+            if (isTimeout(damaged)) {
+                throw damaged;
+            }
+            return query(List.of("ps", "--all", "--filter=id=" + id), "\"{{.Names}}\"", List.of())
+                    .stream()
+                    .map(
+                            name ->
+                                    new Container(
+                                            id,
+                                            name.asText(),
+                                            "?",
+                                            0,
+                                            "TERM",
+                                            false,
+                                            List.of(),
+                                            false))
+                    .toList();
+        }
+    }
+
+    private static boolean isTimeout(IOException e) {
+        return Phrase.cause(e).find("container.engine-late").isPresent();
+    }
+
+    /** Writes the images to disk, which the engines leave to the kernel. */
+    void syncImages() throws IOException, InterruptedException {
+        String root =
+                runtime == ContainerRuntime.PODMAN
+                        ? "{{json .Store.GraphRoot}}"
+                        : "{{json .DockerRootDir}}";
+        for (JsonNode directory : query(List.of("info"), root, List.of())) {
+            DurableFile.syncFileSystem(Path.of(directory.asText()));
+        }
+    }
+
+    /**
+     * Reads a whole image, and returns the engine's error if its files do not match their
+     * checksums.
+     */
+    Optional<String> damage(String imageId) throws IOException, InterruptedException {
+        CommandResult result =
+                runner.run(
+                        new Launch(
+                                runtime.program() + " save",
+                                List.of(
+                                        "/bin/sh",
+                                        "-c",
+                                        "exec \"$0\" save \"$1\" >/dev/null",
+                                        runtime.program(),
+                                        imageId),
+                                Map.of(),
+                                true,
+                                Path.of("/"),
+                                Path.of("/dev/null"),
+                                Optional.empty()),
+                        limit);
+        return Optional.of(result.lastLine())
+                .filter(error -> !result.succeeded() && DAMAGED.matcher(error).find());
     }
 
     /** Kills and removes a container with its anonymous volumes; it need not exist. */
@@ -147,6 +227,7 @@ public record ContainerEngine(ContainerRuntime runtime, Runner runner, Duration 
     /** Fetches an image from its registry. */
     void pull(String image) throws IOException, InterruptedException {
         run(List.of("pull", "--quiet", image), false);
+        syncImages();
     }
 
     /** Returns whether Docker's daemon has systemd create its control groups. */

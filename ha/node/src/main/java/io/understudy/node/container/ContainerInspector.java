@@ -114,12 +114,39 @@ public final class ContainerInspector {
                 unreplicated(instance, container, image.map(Image::volumes).orElse(List.of())));
     }
 
-    /** Removes this node's killed containers, which Podman would go on listing. */
-    void removeKilled() throws IOException, InterruptedException {
+    /**
+     * Removes this node's Podman containers that were killed or damaged, or run outside the lease.
+     */
+    void removeLeftovers() throws IOException, InterruptedException {
+        String prefix = ContainerEngine.namePrefix(node);
         for (Container one : listed.getOrDefault(ContainerRuntime.PODMAN, List.of())) {
-            if (one.name().startsWith(ContainerEngine.namePrefix(node))
-                    && (one.exited() || (one.pid() > 0 && !isAlive(one)))) {
-                engine(ContainerRuntime.PODMAN).remove(one.id());
+            if (one.name().startsWith(prefix)) {
+                // A start has its client in this group before the container exists.
+                List<Long> leased =
+                        ControlGroup.ofService(
+                                        node,
+                                        data,
+                                        one.name()
+                                                .substring(prefix.length())
+                                                .replaceFirst("\\.", "~"))
+                                .processes();
+                if (leased.isEmpty()
+                        || one.exited()
+                        || (one.pid() > 0 && !leased.contains(one.pid()))) {
+                    engine(ContainerRuntime.PODMAN).remove(one.id());
+                }
+            }
+        }
+    }
+
+    /** Writes the images of the engines that were asked to disk. */
+    public void syncImages() throws InterruptedException {
+        for (ContainerRuntime runtime : listed.keySet()) {
+            try {
+                engine(runtime).syncImages();
+            } catch (IOException e) {
+                System.getLogger(ContainerInspector.class.getName())
+                        .log(System.Logger.Level.WARNING, "the next survey syncs the images", e);
             }
         }
     }

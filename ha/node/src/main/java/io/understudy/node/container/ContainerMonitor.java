@@ -2,6 +2,7 @@ package io.understudy.node.container;
 
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
+import io.understudy.core.config.service.ContainerConfiguration;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceCondition;
@@ -27,6 +28,7 @@ public final class ContainerMonitor {
     private final NodeName node;
     private final Children children;
     private final Path data;
+    private final ImageIntegrity images;
     private final Supplier<List<GroupConfiguration>> groups;
     private volatile List<ContainerSurvey> surveys = List.of();
 
@@ -38,11 +40,12 @@ public final class ContainerMonitor {
         this.node = node;
         this.children = children;
         this.data = data;
+        this.images = new ImageIntegrity(children);
         this.groups = groups;
     }
 
     /** Returns the instances of this node. */
-    List<InstanceConfiguration> instances() {
+    public List<InstanceConfiguration> instances() {
         return groups.get().stream()
                 .flatMap(group -> group.instances().stream())
                 .filter(instance -> instance.concerns(node))
@@ -50,15 +53,23 @@ public final class ContainerMonitor {
     }
 
     /** Asks the engines again; blocks for them. Without container services it runs nothing. */
-    synchronized void refresh() throws InterruptedException {
+    public synchronized void refresh() throws InterruptedException {
         ContainerInspector inspector = new ContainerInspector(node, children, data, ENGINE_LIMIT);
         List<ContainerSurvey> found = new ArrayList<>();
         for (InstanceConfiguration instance : instances()) {
-            found.addAll(inspector.survey(instance));
+            for (ContainerSurvey survey : inspector.survey(instance)) {
+                ContainerConfiguration container =
+                        instance.services().stream()
+                                .filter(one -> one.name().equals(survey.service()))
+                                .findFirst()
+                                .flatMap(ServiceConfiguration::container)
+                                .orElseThrow();
+                found.add(images.check(survey, container.runtime()));
+            }
         }
         surveys = List.copyOf(found);
         try {
-            inspector.removeKilled();
+            inspector.removeLeftovers();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "a killed container stays until the next check", e);
         }

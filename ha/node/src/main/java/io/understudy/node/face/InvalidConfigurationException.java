@@ -1,6 +1,7 @@
 package io.understudy.node.face;
 
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.text.Phrase;
 import java.util.List;
 
@@ -13,13 +14,24 @@ public final class InvalidConfigurationException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final transient List<Problem> problems;
+    private final transient List<Sentence> notices;
 
     /**
      * @param problems everything that is wrong, at least one
      */
     public InvalidConfigurationException(List<Problem> problems) {
+        this(problems, List.of());
+    }
+
+    public InvalidConfigurationException(List<Problem> problems, List<Sentence> notices) {
         super(summary(problems).toString());
         this.problems = List.copyOf(problems);
+        this.notices = List.copyOf(notices);
+    }
+
+    /** Returns what the checks have found besides the problems. */
+    public List<Sentence> notices() {
+        return notices;
     }
 
     /** Returns everything that is wrong, in the order of the document. */

@@ -55,7 +55,8 @@ public record Node(
         Publishing publishing,
         Upgrades upgrades,
         Rehearsals rehearsals,
-        Supplier<TasksView> tasks) {
+        Supplier<TasksView> tasks,
+        Applications applications) {
 
     /** Returns what is measured of this node now. */
     public List<Sample> samples() {

@@ -136,6 +136,22 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
                 Map.of("node", here, "why", event.why()));
     }
 
+    public void filesMayBeMissing(InstanceConfiguration instance, Instant from, Instant to) {
+        append(
+                instance.name(),
+                "FILES_MAY_BE_MISSING",
+                "WARNING",
+                Map.of(
+                        "node",
+                        here,
+                        "peer",
+                        instance.peerOf(NodeName.of(here)).value(),
+                        "from",
+                        from.truncatedTo(ChronoUnit.SECONDS).toString(),
+                        "to",
+                        to.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1).toString()));
+    }
+
     public void filesSetAside(InstanceName instance, String directory) {
         append(instance, "FILES_SET_ASIDE", "WARNING", Map.of("node", here, "path", directory));
     }

@@ -36,6 +36,7 @@ import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.PresenceDomain;
 import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
+import io.understudy.node.service.UnitGate;
 import io.understudy.storage.backlog.StandbyBacklog;
 import io.understudy.storage.directory.ReplicatedFiles;
 import io.understudy.storage.replica.Contents;
@@ -51,9 +52,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -62,7 +65,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** The databases and services of one instance on this node, and the steps on them. */
 public final class InstanceParts implements AutoCloseable {
@@ -75,6 +77,9 @@ public final class InstanceParts implements AutoCloseable {
 
     /** An application that saves its state at a stop would wait for its failed database. */
     private static final Duration STOP_WITHOUT_DATABASE = Duration.ofSeconds(1);
+
+    /** Clients wait while a running job ends. */
+    private static final Duration JOB_STOP_LIMIT = Duration.ofSeconds(1);
 
     private final Instances made;
     private volatile InstanceConfiguration configured;
@@ -126,6 +131,7 @@ public final class InstanceParts implements AutoCloseable {
             engines.put(database.name(), made.engine(this, database));
         }
         this.bodies = made.bodies(configured.name(), this::databaseAccess);
+        bodies.gate().configure(configured);
 
         this.clients = made.clients().add(this::instance, this::timers, this::services);
         Consumer<ServiceFacts> listeners = changes.andThen(clients::serviceChanged);
@@ -207,42 +213,10 @@ public final class InstanceParts implements AutoCloseable {
         if (!hasOnBoth()) {
             return;
         }
-        Map<String, String> lines = new LinkedHashMap<>();
-        lines.put("UNDERSTUDY_ACTIVE", active.map(NodeName::value).orElse(""));
-        lines.put("UNDERSTUDY_OTHER_NODE", partner.map(one -> one.name().value()).orElse(""));
-        lines.put("UNDERSTUDY_OTHER_ADDRESS", partner.map(Member::address).orElse(""));
-        lines.put(
-                "UNDERSTUDY_OWN_ADDRESS",
-                made.member(settings.self()).map(Member::address).orElse(""));
-        lines.put(
-                "UNDERSTUDY_ADDRESSES",
-                configured.virtualAddresses().stream()
-                        .map(one -> one.address().toString())
-                        .collect(Collectors.joining(",")));
-        String server = active.flatMap(made::member).map(Member::address).orElse("");
-        int number = 1;
-        for (Replica engine : engines.values()) {
-            DatabaseAccess own = engine.access();
-            String prefix = "UNDERSTUDY_DATABASE_" + number++;
-            lines.put(prefix + "_OWN", place(own.host(), own.port()));
-            lines.put(prefix + "_WRITABLE", server.isEmpty() ? "" : place(server, own.port()));
-        }
-        lines.putAll(domain.lines(made::address));
-        Optional<InstanceConfiguration> owner = databaseOwner();
-        owner.flatMap(holderOf)
-                .ifPresent(
-                        holder -> {
-                            int port = owner.get().databases().get(0).port();
-                            lines.put("UNDERSTUDY_PRESENCE_ACTIVE", holder.value());
-                            lines.put(
-                                    "UNDERSTUDY_DATABASE_1_WRITABLE",
-                                    place(made.address(holder), port));
-                        });
-        bodies.state().tell(lines);
-    }
-
-    private static String place(String host, int port) {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        bodies.state()
+                .tell(
+                        new StateVariables(made, configured, partner, engines.values(), domain)
+                                .of(active, holderOf));
     }
 
     /** Returns the other node of the pair as configured last; empty: it stands alone. */
@@ -254,7 +228,8 @@ public final class InstanceParts implements AutoCloseable {
     public List<ClusterView.Waiting> waiting() {
         String node = settings.self().value();
         List<ClusterView.Waiting> all = new ArrayList<>();
-        List<String> waiting = new ArrayList<>(services.waiting());
+        Set<String> waiting = new LinkedHashSet<>(services.waiting());
+        coming.ifPresent(any -> waiting.addAll(made.surveys().replaced(configured)));
         waiting.addAll(onBoth.waiting());
         for (String service : waiting) {
             String command =
@@ -275,6 +250,15 @@ public final class InstanceParts implements AutoCloseable {
     /** Returns what the two nodes compare of their built-in services. */
     public BuiltInServices builtInServices() {
         return bodies.builtIn();
+    }
+
+    public UnitGate gate() {
+        return bodies.gate();
+    }
+
+    /** Surveys a host now, and returns why it could not run the instance. */
+    public Optional<Phrase> obstacleOn(NodeName node) {
+        return made.surveys().obstacleOn(node, configured);
     }
 
     public VirtualAddresses addresses() {
@@ -355,7 +339,7 @@ public final class InstanceParts implements AutoCloseable {
         all.addAll(volumes.facts());
         all.addAll(addresses.facts());
         all.addAll(made.health().facts(coming.isPresent()));
-        all.addAll(made.containers().facts(configured, coming.isPresent()));
+        all.addAll(made.surveys().facts(configured, coming.isPresent()));
         return all;
     }
 
@@ -429,6 +413,7 @@ public final class InstanceParts implements AutoCloseable {
             throws IOException, AddressException, InterruptedException {
         if (step.step() == Step.DATABASE_PRIMARY || step.step() == Step.DATABASE_CREATE) {
             files.prepareTakeover(step.step() == Step.DATABASE_CREATE);
+            files.missingSince().ifPresent(since -> made.filesMissing().accept(configured, since));
         } else if (step.step() == Step.SERVICES_START) {
             prepareServices(step.epoch());
         }
@@ -483,6 +468,7 @@ public final class InstanceParts implements AutoCloseable {
         }
         addresses.guardPorts(newer.ports());
         publisher.configure(newer);
+        gate().configure(newer);
         newer.databases().forEach(d -> engines.get(d.name()).configure(d.settings()));
         services.configure(newer.running(RunsOn.ACTIVE), timers);
         onBoth.configure(newer.running(RunsOn.BOTH), timers);
@@ -531,11 +517,15 @@ public final class InstanceParts implements AutoCloseable {
     }
 
     /** Leaves with each stopped copy how to start it by itself. */
-    void leaveBehind(boolean served) throws DatabaseException {
+    void leaveBehind(boolean wasActive)
+            throws DatabaseException, IOException, InterruptedException {
+        boolean served =
+                wasActive || PendingChange.keepsHere(made.data(), configured.name().value());
         files.configure(List.of());
         for (Replica engine : engines.values()) {
             engine.leaveBehind(served);
         }
+        gate().release(served);
     }
 
     /** While the instance is held for maintenance its services are watched and not restarted. */
@@ -564,6 +554,7 @@ public final class InstanceParts implements AutoCloseable {
         addresses.take();
         clients.arrived();
         publisher.started(epoch);
+        gate().open();
     }
 
     private StepOutcome startServices(Epoch epoch) throws InterruptedException, ExecutionException {
@@ -616,11 +607,13 @@ public final class InstanceParts implements AutoCloseable {
                                                 one.critical()
                                                         && one.condition()
                                                                 == ServiceCondition.FAILED));
+        gate().shut();
         CompletionStage<Void> stopped = services.stopAll(StopMode.ORDERLY);
         if (databaseLost && await(stopped, STOP_WITHOUT_DATABASE) != StepOutcome.DONE) {
             stopped = services.stopAll(StopMode.KILL);
         }
         StepOutcome outcome = await(stopped, settings.timers().stopLimit().plusSeconds(2));
+        closeGate(JOB_STOP_LIMIT);
         // Databases end their connections themselves, which only reaches clients from where they
         // are connected to. Without that they wait until they lose patience.
         if (engines.isEmpty()) {
@@ -673,6 +666,7 @@ public final class InstanceParts implements AutoCloseable {
     private StepOutcome follow(Epoch epoch)
             throws DatabaseException, IOException, InterruptedException {
         contents.clear();
+        gate().standBy();
         files.follow(epoch);
         copies.follow(epoch, made.lossEpoch(configured, epoch), settings.timers().startLimit());
         history.verified();
@@ -693,7 +687,7 @@ public final class InstanceParts implements AutoCloseable {
             // An orderly stop writes, and hangs or fails: whoever asked kills.
             return StepOutcome.UNKNOWN;
         }
-        boolean filesCopied = settings.alone() || files.flush(settings.timers().stopLimit());
+        boolean filesCopied = settings.alone() || files.handOver(settings.timers().stopLimit());
         files.stop();
         boolean complete = true;
         boolean orderly = true;
@@ -723,6 +717,7 @@ public final class InstanceParts implements AutoCloseable {
         frozen = true;
         clients.left();
         publisher.frozen();
+        gate().frozen();
         boolean fit = services.freeze();
         if (!made.guard().orElseThrow().freeze(configured.name()) || !fit) {
             return StepOutcome.FAILED;
@@ -749,6 +744,7 @@ public final class InstanceParts implements AutoCloseable {
         resuming = false;
         clients.left();
         addresses.drop();
+        gate().shut();
         CompletionStage<Void> killed = services.stopAll(StopMode.KILL);
         files.stop();
         for (Replica engine : engines.values()) {
@@ -756,8 +752,16 @@ public final class InstanceParts implements AutoCloseable {
         }
         frozen = false;
         StepOutcome outcome = await(killed, KILL_LIMIT);
+        closeGate(Duration.ZERO);
         gone(epoch);
         return outcome;
+    }
+
+    /** An application that this node never started still runs as the host started it. */
+    private void closeGate(Duration limit) throws IOException, InterruptedException {
+        if (coming.isPresent()) {
+            gate().close(limit);
+        }
     }
 
     /** A kill is also for what may not have come at all. */

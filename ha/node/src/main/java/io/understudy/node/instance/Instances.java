@@ -23,12 +23,12 @@ import io.understudy.host.volume.Volumes;
 import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.VirtualAddresses;
 import io.understudy.node.clients.ClientConnections;
-import io.understudy.node.container.ContainerMonitor;
 import io.understudy.node.hook.HookRunner;
 import io.understudy.node.service.JdbcProber;
 import io.understudy.node.service.ServiceBodies;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
+import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.storage.ReplicatingEngine;
 import io.understudy.storage.directory.FileReplication;
 import io.understudy.storage.registry.StorageEngines;
@@ -41,6 +41,7 @@ import io.understudy.storage.replica.Seeds;
 import io.understudy.storage.replica.Upstream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -77,9 +79,10 @@ public record Instances(
         HookRunner.Listener hooks,
         ServedRecord served,
         FileReplication files,
+        BiConsumer<InstanceConfiguration, Instant> filesMissing,
         HostHealth health,
         Executor publishing,
-        ContainerMonitor containers,
+        SurveyMonitor surveys,
         ClientConnections clients) {
 
     /** Returns by which settings this node decides about an instance. */

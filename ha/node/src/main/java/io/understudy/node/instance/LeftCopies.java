@@ -47,6 +47,8 @@ public record LeftCopies(Path databases, Clock wall, Happenings happenings) {
         try {
             parts.leaveBehind(served);
             rename(instance).ifPresent(path -> happenings.left(instance, path.toString()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (IOException | DatabaseException e) {
             LOG.log(
                     System.Logger.Level.ERROR,

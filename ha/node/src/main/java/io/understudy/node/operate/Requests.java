@@ -142,6 +142,13 @@ public final class Requests implements Actions {
         Optional<NodeName> target = plannedTarget(command, loop);
         if (target.isPresent()) {
             publishing.requireReachable(command.instance(), target.get());
+            Optional<Phrase> obstacle = loop.parts().obstacleOn(target.get());
+            if (obstacle.isPresent()) {
+                throw new RefusedException(
+                        ErrorCode.PEER_NOT_READY,
+                        obstacle.get(),
+                        Phrase.of("survey.not-ready.next", target.get()));
+            }
         }
         Optional<NodeName> other = mustActElsewhere(command.kind(), loop);
         return other.isPresent() ? forward(other.get(), asked) : here(asked);

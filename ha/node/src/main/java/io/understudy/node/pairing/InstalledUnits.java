@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lists the systemd services of this host that could be an application. */
-final class InstalledUnits {
+public final class InstalledUnits {
 
     private static final Duration LIMIT = Duration.ofSeconds(8);
     private static final int MAX_UNITS = 1000;
@@ -24,11 +24,16 @@ final class InstalledUnits {
     private static final Pattern EXCLUDED =
             Pattern.compile(
                     "(.*@|(understudy|systemd|initrd|dbus)(-.*)?|.*getty.*|user(-runtime-dir)?@.*"
-                            + "|sshd?|networking|NetworkManager.*)\\.service");
+                            + "|sshd?|crond?|networking|NetworkManager.*)\\.service");
 
     private static final Set<String> UNUSABLE = Set.of("alias", "masked", "masked-runtime", "bad");
 
     private InstalledUnits() {}
+
+    /** Returns whether every host needs this unit for itself. */
+    public static boolean belongsToHost(String unit) {
+        return EXCLUDED.matcher(unit).matches();
+    }
 
     /** Returns them by name; none if systemd does not run this host. */
     static List<InstalledUnit> list() throws IOException {

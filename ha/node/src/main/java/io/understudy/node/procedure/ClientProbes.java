@@ -17,15 +17,16 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Chooses for each service and database of an instance the request that is closest to a client's.
  */
-public record ClientProbes(Path data, Recoveries recoveries, Supplier<NodeConfiguration> node) {
+public record ClientProbes(
+        Path data, Recoveries recoveries, Supplier<NodeConfiguration> node, AdoptedWrites adopted) {
 
     private static final Duration TIMEOUT = Duration.ofMillis(500);
+    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(2);
     private static final int TRIES = 3;
 
     /**
@@ -68,11 +69,16 @@ public record ClientProbes(Path data, Recoveries recoveries, Supplier<NodeConfig
                             .map(Replica::access)
                             .filter(access -> access.passwordFile().isPresent())
                             .<ClientProbe>map(access -> new WriteProbe(access, host))
-                            .orElse(
-                                    network(
-                                            "TCP",
-                                            host,
-                                            address -> new Probe.Tcp(address, database.port())));
+                            .orElseGet(
+                                    () ->
+                                            adopted.probe(
+                                                    instance.name(),
+                                                    database.name(),
+                                                    () ->
+                                                            view.get()
+                                                                    .map(
+                                                                            ClusterView.Instance
+                                                                                    ::active)));
             probes.put("database " + database.name(), working(Optional.of(request)).orElse(status));
         }
         if (probes.isEmpty()) {
@@ -102,31 +108,26 @@ public record ClientProbes(Path data, Recoveries recoveries, Supplier<NodeConfig
                                                                     address))
                                             .isPresent()));
         } else if (service.probe() instanceof Probe.Tcp tcp) {
-            return Optional.of(network("TCP", host, address -> new Probe.Tcp(address, tcp.port())));
+            return Optional.of(network("TCP", host, tcp));
         } else if (service.probe() instanceof Probe.Http http) {
-            return Optional.of(
-                    network("HTTP", host, address -> new Probe.Http(at(http.url(), address))));
+            return Optional.of(network("HTTP", host, http));
         }
         return Optional.empty();
     }
 
-    /** Returns a probe's URL with another host. */
-    static String at(String url, String address) {
-        return url.replaceFirst(
-                "^http://(\\[[^]]*]|[^/:?]*)",
-                "http://" + (address.contains(":") ? "[" + address + "]" : address));
-    }
-
-    private static ClientProbe network(
-            String kind, Supplier<Optional<String>> host, Function<String, Probe> probe) {
+    private static ClientProbe network(String kind, Supplier<Optional<String>> host, Probe probe) {
         return new ClientProbe.Reading(
                 kind,
                 () ->
                         host.get()
                                 .filter(
                                         address ->
-                                                ServiceProber.answers(
-                                                        probe.apply(address), TIMEOUT))
+                                                ServiceProber.answersAt(
+                                                        probe,
+                                                        address,
+                                                        probe instanceof Probe.Http
+                                                                ? PAGE_TIMEOUT
+                                                                : TIMEOUT))
                                 .isPresent());
     }
 

@@ -77,6 +77,16 @@ final class RehearsalRun {
     /** Runs it to its end, and returns it with its report. */
     Rehearsal run(ClientProbes probes, ServerCrash crash, StandbyComparison comparison)
             throws InterruptedException {
+        Optional<Phrase> obstacle =
+                probes.recoveries()
+                        .loop(instance.name())
+                        .flatMap(loop -> loop.parts().obstacleOn(context.self()));
+        if (obstacle.isPresent()) {
+            return rehearsal.ended(
+                    RehearsalVerdict.FAILED,
+                    new RehearsalResult(
+                            context.now(), List.of(), List.of(), List.of(), 0, obstacle.get()));
+        }
         firstEpoch = view().map(ClusterView.Instance::epoch).orElse(0L);
         try {
             probes.of(instance, this::view)
@@ -164,6 +174,7 @@ final class RehearsalRun {
         } else {
             move(rehearsal.standby());
         }
+        await(facts -> notRunning(), answerLimit());
         awaitAnswers();
         await(facts -> unconfirmedAddress(), CONFIRMATION_LIMIT);
         stay(rehearsal.standby(), rehearsal.settings().stayMillis());
@@ -187,6 +198,24 @@ final class RehearsalRun {
                 cancellation = Optional.of(left);
             }
         }
+    }
+
+    /** Returns a probed service that has not passed its own health check on this node yet. */
+    private Optional<Phrase> notRunning() {
+        return view().stream()
+                .flatMap(one -> one.services().stream())
+                .filter(
+                        one ->
+                                one.node().equals(rehearsal.standby())
+                                        && !one.condition().equals("RUNNING")
+                                        && !one.byHand())
+                .filter(one -> loops.stream().anyMatch(loop -> loop.name().equals(one.name())))
+                .findFirst()
+                .map(
+                        one ->
+                                one.problem() != null
+                                        ? one.problem().asSentence()
+                                        : Phrase.of("rehearsal.no-answer", one.name()));
     }
 
     /** The probes run on this node, so they say nothing about the way to it. */

@@ -405,6 +405,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                             content.get().instances().get(loop.settings().instance().value());
                     if (of != null) {
                         loop.given(of);
+                        loop.parts().runner().setPeerServices(of.failed(), of.services());
                         loop.parts().setPeerFaults(of.standbyFaults());
                         loop.parts().builtInServices().setPeerServices(of.services());
                         loop.reported(
@@ -511,6 +512,14 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
             stopping.remove(instance);
             configure(configured);
         }
+    }
+
+    /**
+     * Returns whether this node has let go of an instance. An unreadable configuration proves
+     * nothing.
+     */
+    public synchronized boolean isGone(InstanceName name) {
+        return !configured.isEmpty() && !isConfigured(name) && !stopping.contains(name);
     }
 
     private synchronized boolean isConfigured(InstanceName name) {

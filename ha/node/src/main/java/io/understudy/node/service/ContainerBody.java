@@ -11,10 +11,12 @@ import io.understudy.host.process.ChildKind;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.node.container.ContainerEngine;
 import io.understudy.node.container.ContainerInspector;
+import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.ProcessId;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +121,9 @@ final class ContainerBody implements ServiceBody {
         } catch (IOException e) {
             kill();
             throw e;
+        } finally {
+            Files.deleteIfExists(launch.startToken());
+            DurableFile.syncDirectory(launch.directory());
         }
     }
 
@@ -203,6 +208,10 @@ final class ContainerBody implements ServiceBody {
     /** The client does not notice the container's end while Docker's daemon hangs. */
     @Override
     public ProbeResult look(Epoch asOf, Duration limit) {
+        if (processes().stream().anyMatch(ControlGroup::isFrozen)) {
+            return ProbeResult.bad(
+                    Phrase.of("container.paused", container.runtime().program(), launch.name()));
+        }
         return processes().isEmpty()
                 ? ProbeResult.bad(Phrase.of("service.processes-gone"))
                 : ProbeResult.GOOD;

@@ -45,6 +45,7 @@ record ContainerLaunch(ContainerConfiguration container, String name, Path direc
         clear();
         Files.createDirectories(directory.getParent());
         PrivateFiles.directory(directory);
+        Files.createFile(startToken());
         List<String> command = new ArrayList<>(engine(group));
         command.addAll(
                 List.of(
@@ -75,7 +76,12 @@ record ContainerLaunch(ContainerConfiguration container, String name, Path direc
 
     private List<String> engine(ControlGroup group) {
         if (container.runtime() == ContainerRuntime.PODMAN) {
-            return List.of("podman", "run", "--cgroups=split", "--sdnotify=ignore");
+            return List.of(
+                    "podman",
+                    "run",
+                    "--cgroups=split",
+                    "--sdnotify=ignore",
+                    "--volume=" + startToken() + ":/.understudy-lease:ro");
         }
         Path parent = ControlGroup.mount().orElseThrow().relativize(group.directory());
         boolean slice = parent.getNameCount() == 1;
@@ -99,6 +105,14 @@ record ContainerLaunch(ContainerConfiguration container, String name, Path direc
         Path file = directory.resolve("environment");
         DurableFile.publish(file, text.toString(), DurableFile.PRIVATE);
         return file;
+    }
+
+    /**
+     * Podman mounts this file, which exists only during the node's own start. So {@code podman
+     * start} and {@code restart} fail, which would leave the control group.
+     */
+    Path startToken() {
+        return directory.resolve("start-token");
     }
 
     /** Deletes the files. */

@@ -10,13 +10,16 @@ import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
+import io.understudy.host.file.AccountDatabase;
 import io.understudy.node.container.ContainerInspector;
 import io.understudy.node.container.ContainerSurvey;
 import io.understudy.os.process.Account;
 import io.understudy.text.Phrase;
+import io.understudy.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,9 +71,103 @@ public record HostChecks(Children children, Path data) {
                 all.add(new Lack(instance.name() + ".databases", Phrase.cause(e)));
             }
         }
+        try {
+            missingJobs(instance).forEach(why -> all.add(new Lack(instance.name() + ".jobs", why)));
+        } catch (IOException e) {
+            all.add(new Lack(instance.name() + ".jobs", Phrase.cause(e)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         for (DirectoryConfiguration directory : instance.files()) {
             check(directory).ifPresent(why -> all.add(new Lack(instance.name() + ".files", why)));
         }
+        return all;
+    }
+
+    /**
+     * Returns what is certainly missing for a service. Unlike {@link #lacks}, it runs no agent.
+     *
+     * @throws IOException if that cannot be found out now
+     */
+    public Optional<Phrase> missing(InstanceConfiguration instance, ServiceConfiguration service)
+            throws IOException, InterruptedException {
+        try {
+            new ServiceCommands(instance.name(), instance.home(), data, children, List::of)
+                    .requirePrograms(service);
+            if (service.kind() == ServiceKind.OCF) {
+                OcfAgent.of(service.runBy().orElseThrow()).require();
+            }
+        } catch (IOException absent) {
+            return Optional.of(Phrase.cause(absent));
+        }
+        return service.kind() == ServiceKind.SYSTEMD
+                ? missing(instance, show(service.runBy().orElseThrow()))
+                : Optional.empty();
+    }
+
+    public SystemdUnit show(String unit) throws IOException, InterruptedException {
+        return new Systemctl(children, data).show(unit, LIMIT);
+    }
+
+    private static Optional<Phrase> missing(InstanceConfiguration instance, SystemdUnit unit) {
+        return unit.unfit()
+                .or(
+                        () ->
+                                unit.programs().stream()
+                                        .filter(
+                                                program ->
+                                                        !Files.isExecutable(Path.of(program))
+                                                                && !comesWith(instance, program))
+                                        .findFirst()
+                                        .map(
+                                                program ->
+                                                        Phrase.of(
+                                                                "survey.no-program",
+                                                                program,
+                                                                unit.name())))
+                .or(() -> missingAccount(unit, "User", AccountDatabase.USERS, "useradd"))
+                .or(() -> missingAccount(unit, "Group", AccountDatabase.GROUPS, "groupadd"));
+    }
+
+    /** Returns whether a program may be replicated, or be mounted at the start. */
+    private static boolean comesWith(InstanceConfiguration instance, String program) {
+        boolean mayMount =
+                !instance.hooks().isEmpty()
+                        || instance.services().stream()
+                                .anyMatch(one -> one.kind() == ServiceKind.OCF);
+        return (mayMount && !program.startsWith("/usr/"))
+                || instance.files().stream()
+                        .anyMatch(one -> Path.of(program).startsWith(one.path()));
+    }
+
+    private static Optional<Phrase> missingAccount(
+            SystemdUnit unit, String property, AccountDatabase accounts, String tool) {
+        String name = unit.get(property);
+        return name.matches("[0-9]*")
+                        || unit.get("DynamicUser").equals("yes")
+                        || accounts.id(name).isPresent()
+                ? Optional.empty()
+                : Optional.of(Phrase.of("survey.no-account", name, unit.name(), tool));
+    }
+
+    /** Returns why jobs of the instance would not run here. */
+    public List<Phrase> missingJobs(InstanceConfiguration instance)
+            throws IOException, InterruptedException {
+        List<Phrase> all = new ArrayList<>();
+        for (String name : instance.timerJobs()) {
+            SystemdUnit timer = show(name);
+            SystemdUnit service = show(timer.timerService());
+            timer.unfit()
+                    .or(() -> missing(instance, service))
+                    .or(
+                            () ->
+                                    Optional.of(Phrase.of("jobs.timer-off", name))
+                                            .filter(any -> !timer.serves()))
+                    .ifPresent(all::add);
+        }
+        instance.cronJobs().stream()
+                .filter(job -> !Files.exists(UnitGate.cronContent(job)))
+                .forEach(job -> all.add(Phrase.of("jobs.no-file", job)));
         return all;
     }
 
@@ -117,6 +214,7 @@ public record HostChecks(Children children, Path data) {
             for (InstanceConfiguration instance : instances) {
                 all.addAll(inspector.survey(instance));
             }
+            inspector.syncImages();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -173,16 +271,18 @@ public record HostChecks(Children children, Path data) {
                             && DirectoryKeys.belongsToNode(own.relativize(root).toString()))) {
                 return Optional.of(Phrase.of("files.data-directory", directory.path()));
             }
-            if (Files.isDirectory(root)) {
+            if (Files.isDirectory(root)
+                    || Files.isRegularFile(Path.of(directory.path()), LinkOption.NOFOLLOW_LINKS)) {
                 return Optional.empty();
             }
+            return Optional.of(Phrase.of("files.not-regular", directory.path()));
         } catch (NoSuchFileException missing) {
             // Reported below.
         } catch (IOException | InvalidPathException e) {
             return Optional.of(
                     Phrase.of("heard.files-failed", directory.path(), Trouble.describe(e)));
         }
-        return Optional.of(Phrase.of("heard.files-no-directory", directory.path()));
+        return Optional.of(Phrase.of("files.missing", ShellWord.of(directory.path())));
     }
 
     private List<Phrase> check(InstanceConfiguration instance, ServiceConfiguration service)
@@ -196,11 +296,7 @@ public record HostChecks(Children children, Path data) {
                 Systemctl systemctl = new Systemctl(children, data);
                 systemctl.requireRunning(LIMIT);
                 SystemdUnit unit = systemctl.show(service.runBy().orElseThrow(), LIMIT);
-                Optional<Phrase> unfit = unit.unfit();
-                if (unfit.isEmpty()) {
-                    unfit = systemctl.startedByOthers(unit, LIMIT);
-                }
-                yield unfit.stream().toList();
+                yield missing(instance, unit).stream().toList();
             }
             case OCF -> agent(commands, service);
         };

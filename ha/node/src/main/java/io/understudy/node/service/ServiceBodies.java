@@ -24,6 +24,7 @@ public final class ServiceBodies {
     private final ServiceCommands commands;
     private final StateFile state;
     private final Systemctl systemctl;
+    private final UnitGate gate;
     private final JdbcProber jdbc;
     private final PresenceCalls presence;
     private final BuiltInServices builtIn = new BuiltInServices();
@@ -54,6 +55,7 @@ public final class ServiceBodies {
         this.commands = commands;
         this.state = commands.state();
         this.systemctl = new Systemctl(commands.children(), data);
+        this.gate = new UnitGate(instance, commands.children(), data);
         this.jdbc = jdbc;
         this.presence = new PresenceCalls(data);
     }
@@ -76,6 +78,10 @@ public final class ServiceBodies {
         return builtIn;
     }
 
+    public UnitGate gate() {
+        return gate;
+    }
+
     ServiceCommands commands() {
         return commands;
     }
@@ -87,7 +93,7 @@ public final class ServiceBodies {
     ServiceBody of(ServiceConfiguration service, Timers timers) {
         return switch (service.kind()) {
             case PROCESS -> process(service, timers);
-            case SYSTEMD -> new SystemdBody(service, commands, timers, systemctl, mount());
+            case SYSTEMD -> new SystemdBody(service, commands, timers, systemctl, mount(), gate);
             case OCF ->
                     new OcfBody(
                             service,
@@ -117,15 +123,11 @@ public final class ServiceBodies {
                 .orElse(process);
     }
 
-    private static Path mount() {
+    static Path mount() {
         return ControlGroup.mount().orElse(NO_MOUNT);
     }
 
-    /** Several nodes may run on one host, also of the same name: their data directories differ. */
     private ControlGroup group(ServiceConfiguration service) {
-        String home = Integer.toHexString(data.toAbsolutePath().normalize().hashCode());
-        return new ControlGroup(
-                mount().resolve("understudy-" + node + "-" + home)
-                        .resolve(instance + "~" + service.name()));
+        return ControlGroup.ofService(node, data, instance + "~" + service.name());
     }
 }

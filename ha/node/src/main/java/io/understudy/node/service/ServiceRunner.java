@@ -7,6 +7,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
+import io.understudy.core.view.ClusterView;
 import io.understudy.host.process.StopMode;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
@@ -223,6 +224,39 @@ public final class ServiceRunner implements AutoCloseable {
             services.handsOff(hold);
         }
         ticks.soon(look);
+    }
+
+    /**
+     * Takes the other node's report. A service that fails here as it did there leaves the instance
+     * where its other services work.
+     */
+    public void setPeerServices(boolean peerFailed, List<ClusterView.Service> reported) {
+        if (!peerFailed) {
+            return;
+        }
+        synchronized (lock) {
+            for (ClusterView.Service one : reported) {
+                if (one.lastEnding() != null) {
+                    services.named(one.name())
+                            .ifPresent(
+                                    own ->
+                                            own.failedOnPeer(
+                                                    one.lastEnding(),
+                                                    nanos.getAsLong(),
+                                                    () -> othersWork(own)));
+                }
+            }
+        }
+    }
+
+    private boolean othersWork(SupervisedService failed) {
+        return services.present().stream()
+                .anyMatch(
+                        one ->
+                                !one.equals(failed)
+                                        && one.isCritical()
+                                        && one.versions().kind().isStarted()
+                                        && one.condition() == ServiceCondition.RUNNING);
     }
 
     /** Returns what is known of each service, in order. */

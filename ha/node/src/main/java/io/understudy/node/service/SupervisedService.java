@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * One service's state and what it calls for next. It has no thread and does nothing outward: the
@@ -59,6 +60,16 @@ final class SupervisedService {
     private int restarts;
     private Optional<Endings> endings = Optional.empty();
     private long endedAt;
+
+    /** How it failed on the other node, and when that was last reported. */
+    private Optional<Phrase> peerFailure = Optional.empty();
+
+    private long peerFailedAt;
+
+    /** Whether its failure moves nothing, because it would fail on the other node too. */
+    private boolean tolerated;
+
+    private BooleanSupplier othersWork = () -> false;
     private long since;
     private long launched;
     private long failedProbe;
@@ -142,7 +153,7 @@ final class SupervisedService {
         boolean stopped = condition == ServiceCondition.STOPPED;
         return new ServiceFacts(
                 configuration().name(),
-                configuration().critical(),
+                isCritical(),
                 condition,
                 restarts,
                 stopped ? Optional.empty() : body().processes().stream().findFirst(),
@@ -155,13 +166,13 @@ final class SupervisedService {
     boolean letsOthersStart() {
         return condition == ServiceCondition.RUNNING
                 || idle
-                || !configuration().critical()
+                || !isCritical()
                         && (condition == ServiceCondition.DOWN
                                 || condition == ServiceCondition.FAILED);
     }
 
     boolean hasFailedCritically() {
-        return condition == ServiceCondition.FAILED && configuration().critical();
+        return condition == ServiceCondition.FAILED && isCritical();
     }
 
     /** Moves on by what is known and says what to do; a step makes the service busy. */
@@ -279,7 +290,12 @@ final class SupervisedService {
             down(
                     now,
                     result.problem(),
-                    now + HostLoad.THIS_HOST.extend(Duration.ofNanos(spacing())).toNanos());
+                    now
+                            + (processEnded()
+                                    ? spacing()
+                                    : HostLoad.THIS_HOST
+                                            .extend(Duration.ofNanos(spacing()))
+                                            .toNanos()));
         }
     }
 
@@ -290,6 +306,7 @@ final class SupervisedService {
     }
 
     void stopped() {
+        tolerated = false;
         busy = false;
         condition = ServiceCondition.STOPPED;
         problem = Optional.empty();
@@ -316,7 +333,7 @@ final class SupervisedService {
 
     /** After a failure that an operator or the recovery manager had mended: a fresh start. */
     void again() {
-        if (condition == ServiceCondition.FAILED && configuration().critical() && !idle) {
+        if (condition == ServiceCondition.FAILED && isCritical() && !idle) {
             ticket++;
             busy = false;
             condition = ServiceCondition.STOPPED;
@@ -342,7 +359,7 @@ final class SupervisedService {
         endings = Optional.empty();
         idle = true;
         complain(Phrase.of("heard.by-hand"));
-        if (configuration().critical() && configuration().manualStop() == ManualStop.MOVE) {
+        if (isCritical() && configuration().manualStop() == ManualStop.MOVE) {
             condition = ServiceCondition.FAILED;
         }
     }
@@ -399,6 +416,7 @@ final class SupervisedService {
         if (now - since > Math.max(configuration().delay().toNanos(), CALM.toNanos())) {
             restarts = 0;
         }
+        tolerated &= now - since < STEADY.toNanos();
         return probeIfDue(now);
     }
 
@@ -431,7 +449,7 @@ final class SupervisedService {
                         ? configuration().delay()
                         : HostLoad.THIS_HOST.extend(configuration().delay());
         boolean delayOver = now - since >= delay.toNanos();
-        if (delayOver && !configuration().critical() && !processEnded()) {
+        if (delayOver && !isCritical() && !processEnded()) {
             // No move waits for this service, so it gets what a slow probe has kept from it.
             if (!isUnresponsive()) {
                 return probeIfDue(now);
@@ -452,7 +470,7 @@ final class SupervisedService {
 
     /** A critical failure is the recovery manager's to settle; others are tried again, calmly. */
     private Step whileFailed(long now) {
-        if (configuration().critical() && !handsOff) {
+        if (isCritical() && !handsOff) {
             return Step.NOTHING;
         }
         if (handsOff) {
@@ -513,7 +531,25 @@ final class SupervisedService {
         return now - endedAt > STEADY.toNanos() ? Optional.empty() : endings;
     }
 
+    /** Notes that it made the instance fail on the other node. */
+    void failedOnPeer(Phrase how, long now, BooleanSupplier otherServicesWork) {
+        peerFailure = Optional.of(how);
+        peerFailedAt = now;
+        othersWork = otherServicesWork;
+    }
+
+    boolean isCritical() {
+        return !tolerated && configuration().critical();
+    }
+
     private void fail(Phrase why) {
+        tolerated |=
+                peerFailure.isPresent()
+                        && endedAt - peerFailedAt < STEADY.toNanos()
+                        && peerFailure
+                                .map(Phrase::toString)
+                                .equals(endings.map(last -> last.last().toString()))
+                        && othersWork.getAsBoolean();
         condition = ServiceCondition.FAILED;
         nextAttempt += RETRY.toNanos();
         complain(why);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Speaks to systemd through its command, without a shell; every call has a limit. */
-final class Systemctl {
+public final class Systemctl {
 
     private static final System.Logger LOG = System.getLogger(Systemctl.class.getName());
 
@@ -38,7 +38,7 @@ final class Systemctl {
     /**
      * @param directory where it is run, and its log
      */
-    Systemctl(Children children, Path directory) {
+    public Systemctl(Children children, Path directory) {
         this(children, directory, "systemctl", RUNTIME);
     }
 
@@ -50,7 +50,7 @@ final class Systemctl {
         this.runtime = runtime;
     }
 
-    CommandResult run(List<String> arguments, Duration limit)
+    public CommandResult run(List<String> arguments, Duration limit)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(program);
         command.addAll(arguments);
@@ -75,7 +75,7 @@ final class Systemctl {
     /**
      * @throws IOException if systemd does not run this host: cause, next step
      */
-    void requireRunning(Duration limit) throws IOException, InterruptedException {
+    public void requireRunning(Duration limit) throws IOException, InterruptedException {
         String state = run(List.of("is-system-running"), limit).lastLine().strip();
         if (!RUNS.contains(state)) {
             throw new PhrasedIOException("no-systemd", state);
@@ -89,7 +89,7 @@ final class Systemctl {
                 .replace("argv[]=", "");
     }
 
-    SystemdUnit show(String unit, Duration limit) throws IOException, InterruptedException {
+    public SystemdUnit show(String unit, Duration limit) throws IOException, InterruptedException {
         CommandResult result =
                 run(List.of("show", "--property=" + SystemdUnit.PROPERTIES, unit), limit);
         if (!result.succeeded()) {
@@ -102,37 +102,30 @@ final class Systemctl {
         for (String line : result.output().split("\n")) {
             int end = line.indexOf('=');
             if (end > 0) {
-                properties.put(line.substring(0, end), line.substring(end + 1).strip());
+                properties.merge(
+                        line.substring(0, end),
+                        line.substring(end + 1).strip(),
+                        (first, next) -> first + " " + next);
             }
         }
         return new SystemdUnit(unit, properties);
     }
 
     /**
-     * Says what would start the unit without a lease, beside its own file, and the mend. A socket,
-     * timer or path that is active only because the unit is does not count.
-     */
-    Optional<Phrase> startedByOthers(SystemdUnit unit, Duration limit)
-            throws IOException, InterruptedException {
-        for (String name : unit.triggers()) {
-            SystemdUnit trigger = show(name, limit);
-            if (trigger.isEnabled() || trigger.serves() && unit.isOver()) {
-                return Optional.of(Phrase.of("started-by-too", unit.name(), name));
-            }
-        }
-        return unit.pulledIn();
-    }
-
-    /**
      * Keeps systemd from starting the unit again by itself: whether it may run, the lease says.
      *
      * @param unit as it is now
+     * @param worker whether systemd still restarts it after a planned exit, which its gate makes
+     *     safe
      * @throws IOException if this node may not say so, or another setting is stronger
      */
-    void forbidRestart(SystemdUnit unit, Duration limit) throws IOException, InterruptedException {
+    void forbidRestart(SystemdUnit unit, boolean worker, Duration limit)
+            throws IOException, InterruptedException {
         Path place = dropIn(unit.name());
         Files.createDirectories(place.getParent());
-        Files.writeString(place, "[Service]\nRestart=no\n");
+        String planned =
+                "RestartForceExitStatus=0" + (unit.hasRuntimeLimit() ? " SIGTERM\n" : "\n");
+        Files.writeString(place, "[Service]\nRestart=no\n" + (worker ? planned : ""));
         if (!unit.restarts()) {
             // It holds also when somebody has systemd read its files again.
             return;

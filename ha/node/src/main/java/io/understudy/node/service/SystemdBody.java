@@ -31,6 +31,8 @@ final class SystemdBody implements ServiceBody {
     private final String unit;
     private final Systemctl systemctl;
     private final Path mount;
+    private final UnitGate gate;
+    private volatile boolean worker;
     private volatile Optional<ControlGroup> group = Optional.empty();
     private volatile SystemdUnit seen;
     private volatile boolean touched;
@@ -41,7 +43,9 @@ final class SystemdBody implements ServiceBody {
             ServiceCommands commands,
             Timers timers,
             Systemctl systemctl,
-            Path mount) {
+            Path mount,
+            UnitGate gate) {
+        this.gate = gate;
         this.commands = commands;
         this.timers = timers;
         this.unit = service.runBy().orElseThrow();
@@ -62,7 +66,8 @@ final class SystemdBody implements ServiceBody {
         if (!seen.isOver()) {
             end(timers.stopLimit(), List.of());
         }
-        systemctl.forbidRestart(seen, ASK_LIMIT);
+        worker = gate.prepare(unit) && seen.isWorker();
+        systemctl.forbidRestart(seen, worker, ASK_LIMIT);
         hold(seen.group());
         CommandResult result = systemctl.run(List.of("start", unit), timers.startLimit());
         seen = systemctl.show(unit, ASK_LIMIT);
@@ -104,7 +109,14 @@ final class SystemdBody implements ServiceBody {
         if (!touched) {
             return Optional.of(Phrase.of("service.not-started"));
         }
-        return seen.isOver() || isHollow() ? Optional.of(ending()) : Optional.empty();
+        return (seen.isOver() && !isRestarting()) || isHollow()
+                ? Optional.of(ending())
+                : Optional.empty();
+    }
+
+    /** Returns whether systemd is between two runs of a worker. */
+    private boolean isRestarting() {
+        return worker && (!seen.isOver() || !seen.get("Job").isEmpty());
     }
 
     private Phrase ending() {
@@ -115,7 +127,7 @@ final class SystemdBody implements ServiceBody {
     public ProbeResult look(Epoch asOf, Duration limit) throws InterruptedException {
         try {
             seen = systemctl.show(unit, limit);
-            boolean good = seen.serves() && !isHollow();
+            boolean good = (seen.serves() || isRestarting()) && !isHollow();
             return good ? ProbeResult.GOOD : ProbeResult.bad(ending());
         } catch (IOException e) {
             return ProbeResult.bad(Phrase.cause(e));
@@ -133,7 +145,7 @@ final class SystemdBody implements ServiceBody {
         // Units that would start it again have to stop with it.
         end(limit.isZero() ? ASK_LIMIT : limit, seen.triggers());
         touched = false;
-        group.ifPresent(commands::letGo);
+        group.filter(any -> !gate.holds(unit)).ifPresent(commands::letGo);
         group = Optional.empty();
         systemctl.allowRestart(unit);
         if (delaysShutdown) {

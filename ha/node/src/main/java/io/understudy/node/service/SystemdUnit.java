@@ -1,5 +1,6 @@
 package io.understudy.node.service;
 
+import io.understudy.host.process.ControlGroup;
 import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -13,41 +14,32 @@ import java.util.stream.Stream;
  * @param name with its suffix
  * @param properties as {@code systemctl show} names them
  */
-record SystemdUnit(String name, Map<String, String> properties) {
+public record SystemdUnit(String name, Map<String, String> properties) {
 
     /**
      * The properties asked of a unit, all in one call; an older systemd leaves out what it lacks.
      */
     static final String PROPERTIES =
             "LoadState,ActiveState,SubState,UnitFileState,Result,NRestarts,MainPID,ControlGroup,"
-                    + "Slice,MemoryCurrent,CPUUsageNSec,Restart,DropInPaths,TriggeredBy,UpheldBy,"
-                    + "WantedBy,RequiredBy,ConsistsOf,Wants,Type,WatchdogUSec";
-
-    private static final Set<String> AT_BOOT = Set.of("enabled", "enabled-runtime");
-
-    /** The targets that a host reaches when it boots. */
-    private static final Set<String> BOOT =
-            Set.of(
-                    "sysinit.target",
-                    "basic.target",
-                    "multi-user.target",
-                    "graphical.target",
-                    "default.target");
+                    + "Slice,MemoryCurrent,CPUUsageNSec,Restart,DropInPaths,TriggeredBy,"
+                    + "ConsistsOf,Wants,Type,WatchdogUSec,Unit,Job,RestartForceExitStatus,RuntimeMaxUSec,"
+                    + "Id,FragmentPath,ExecStart,User,Group,DynamicUser,RootDirectory,RootImage,"
+                    + "StateDirectory,ConfigurationDirectory,EnvironmentFiles,ReadWritePaths";
 
     /** A unit that reads its settings again serves meanwhile. */
     private static final Set<String> SERVING = Set.of("active", "reloading", "refreshing");
 
     private static final Set<String> OVER = Set.of("inactive", "failed");
 
-    String get(String property) {
+    public String get(String property) {
         return properties.getOrDefault(property, "");
     }
 
-    private List<String> list(String property) {
+    public List<String> list(String property) {
         return Stream.of(get(property).split(" ")).filter(word -> !word.isEmpty()).toList();
     }
 
-    boolean serves() {
+    public boolean serves() {
         return SERVING.contains(get("ActiveState"));
     }
 
@@ -65,10 +57,6 @@ record SystemdUnit(String name, Map<String, String> properties) {
         return !Set.of("", "0", "infinity").contains(get("WatchdogUSec"));
     }
 
-    boolean isEnabled() {
-        return AT_BOOT.contains(get("UnitFileState"));
-    }
-
     /** Returns the sockets, timers and paths for which systemd starts it. */
     List<String> triggers() {
         return list("TriggeredBy");
@@ -80,8 +68,41 @@ record SystemdUnit(String name, Map<String, String> properties) {
         return !restart.isEmpty() && !restart.equals("no");
     }
 
+    /**
+     * Returns whether it exits by design and is then started again. The second test finds the
+     * runtime setting.
+     */
+    boolean isWorker() {
+        return Set.of("always", "on-success").contains(get("Restart"))
+                || list("RestartForceExitStatus").contains("0");
+    }
+
+    boolean hasRuntimeLimit() {
+        return !Set.of("", "infinity").contains(get("RuntimeMaxUSec"));
+    }
+
+    /** Returns the service that this timer starts. */
+    public String timerService() {
+        return get("Unit").isEmpty() ? name.replaceFirst("timer$", "service") : get("Unit");
+    }
+
+    /** Returns the programs of its start commands, unless it has a root directory of its own. */
+    public List<String> programs() {
+        return Stream.of(get("ExecStart").split("\\{ | ; "))
+                .filter(
+                        word ->
+                                word.startsWith("path=/")
+                                        && (get("RootDirectory") + get("RootImage")).isEmpty())
+                .map(word -> word.substring("path=".length()))
+                .toList();
+    }
+
+    public ControlGroup controlGroup() {
+        return new ControlGroup(ServiceBodies.mount().resolve(group().substring(1)));
+    }
+
     /** Says why it cannot be a service of an instance: cause, next step. */
-    Optional<Phrase> unfit() {
+    public Optional<Phrase> unfit() {
         String load = get("LoadState");
         if (load.equals("not-found")) {
             return Optional.of(Phrase.of("no-unit", name));
@@ -89,31 +110,10 @@ record SystemdUnit(String name, Map<String, String> properties) {
         if (!load.equals("loaded")) {
             return Optional.of(Phrase.of("unit-not-loaded", name, load));
         }
-        if (isEnabled()) {
-            return Optional.of(Phrase.of("unit-enabled", name));
-        }
+
         return get("Type").equals("oneshot") && !services("ConsistsOf").isEmpty()
                 ? Optional.of(hollow())
                 : Optional.empty();
-    }
-
-    /** Says which other unit has it started without a lease, whatever its own file says. */
-    Optional<Phrase> pulledIn() {
-        if (!list("UpheldBy").isEmpty()) {
-            return Optional.of(Phrase.of("unit-upheld", name, get("UpheldBy")));
-        }
-        // Made from a script of /etc/init.d, it is never called enabled.
-        boolean script = get("UnitFileState").equals("generated");
-
-        return Stream.of("WantedBy", "RequiredBy")
-                .flatMap(property -> list(property).stream())
-                .filter(BOOT::contains)
-                .findFirst()
-                .map(
-                        by ->
-                                script
-                                        ? Phrase.of("unit-at-boot-by-script", name, by)
-                                        : Phrase.of("unit-at-boot", name, by));
     }
 
     /** Says that it has no process of its own and what to take instead. */

@@ -98,6 +98,7 @@ public final class Measurements {
                                 ? Optional.empty()
                                 : outages.last(instance.name()).flatMap(this::silentSince);
                 outages.look(instance.name(), active, now, heard);
+                heard.ifPresent(any -> told.nodeLost(instance.name()));
                 told.look(
                         instance.name(),
                         active,

@@ -107,6 +107,8 @@ public final class OutageEvents {
     /** How many looks each cause has lasted in the outage that is going on. */
     private final Map<String, Map<String, Integer>> causes = new ConcurrentHashMap<>();
 
+    private final Set<InstanceName> lostHosts = ConcurrentHashMap.newKeySet();
+
     /**
      * @param file where it is kept; need not exist
      */
@@ -148,6 +150,7 @@ public final class OutageEvents {
             return;
         }
         Map<String, Integer> seen = causes.remove(instance.value());
+        boolean hostLost = lostHosts.remove(instance);
         boolean own = active.get().equals(self);
         long tenure = own ? epoch.getAsLong() : 0;
         Instant now = wall.instant();
@@ -155,9 +158,14 @@ public final class OutageEvents {
         if (!own || last == null || Duration.between(last.at(), now).compareTo(TOLD) <= 0) {
             return;
         }
-        String cause = longest(seen);
+        String cause = hostLost && longest(seen).equals(FAILED) ? "NODE_LOST" : longest(seen);
         boolean unseen = cause.equals(OFF) && !last.isFollowedBy(tenure);
         listener.outage(instance, last.at(), now, Optional.of(cause).filter(c -> !unseen));
+    }
+
+    /** Notes during an outage that the node that served last is unreachable. */
+    void nodeLost(InstanceName instance) {
+        lostHosts.add(instance);
     }
 
     /** Returns the cause of an outage in which these obstacles keep this node from serving. */

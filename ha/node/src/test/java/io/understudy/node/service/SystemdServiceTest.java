@@ -21,7 +21,6 @@ import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Spawner;
 import io.understudy.os.process.ProcessId;
-import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,7 +161,8 @@ class SystemdServiceTest {
                         InstanceName.of("nms"), NodeName.of("alpha"), data, children, List::of),
                 Timers.FAST,
                 systemctl(),
-                mount);
+                mount,
+                new UnitGate(InstanceName.of("nms"), children, data));
     }
 
     private Systemctl systemctl() {
@@ -261,38 +261,6 @@ class SystemdServiceTest {
     }
 
     @Test
-    void aSocketThatWouldStartTheUnitWithoutALeaseIsNamedBeforehand() throws Exception {
-        say("more", "TriggeredBy=web.socket");
-        say("web.socket.says", "LoadState=loaded\nActiveState=active\nUnitFileState=enabled");
-        Systemctl systemctl = systemctl();
-        SystemdUnit unit = systemctl.show("web.service", LIMIT);
-        Optional<Phrase> problem = systemctl.startedByOthers(unit, LIMIT);
-        assertTrue(problem.orElseThrow().toString().contains("systemctl disable --now web.socket"));
-        say("web.socket.says", "LoadState=loaded\nActiveState=inactive\nUnitFileState=disabled");
-        assertEquals(Optional.empty(), systemctl.startedByOthers(unit, LIMIT));
-    }
-
-    /** As systemd says it of haproxy or mariadb where only a script of /etc/init.d is there. */
-    @Test
-    void whatHasAUnitStartedAtBootOrKeptUpIsNamedBeforehand() {
-        assertTrue(
-                pulledIn(Map.of("UnitFileState", "generated", "WantedBy", "multi-user.target"))
-                        .contains("systemctl disable web.service"));
-        assertTrue(
-                pulledIn(Map.of("UnitFileState", "static", "RequiredBy", "a.service basic.target"))
-                        .contains("at boot for basic.target"));
-        assertTrue(pulledIn(Map.of("UpheldBy", "a.service")).contains("Upholds=web.service"));
-        assertEquals("", pulledIn(Map.of("WantedBy", "app.target", "RequiredBy", "a.service")));
-    }
-
-    private static String pulledIn(Map<String, String> properties) {
-        return new SystemdUnit("web.service", properties)
-                .pulledIn()
-                .map(Phrase::toString)
-                .orElse("");
-    }
-
-    @Test
     void aUnitThatDiesIsSeen() throws Exception {
         SystemdBody body = body();
         body.start(ONE);
@@ -302,13 +270,6 @@ class SystemdServiceTest {
                 result.problem().toString().contains("web.service is failed"),
                 () -> String.valueOf(result.problem()));
         assertTrue(body.ended().isPresent());
-    }
-
-    @Test
-    void aUnitOfTheBootIsRefused() throws Exception {
-        say("file", "enabled");
-        IOException e = assertThrows(IOException.class, () -> body().start(ONE));
-        assertTrue(e.getMessage().contains("systemctl disable web.service"), e::getMessage);
     }
 
     @Test

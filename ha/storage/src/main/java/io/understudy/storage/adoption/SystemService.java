@@ -47,7 +47,12 @@ record SystemService(ServerLayout layout, Children children, Path log) {
         Optional<Path> missing = dropIn().filter(file -> !Files.exists(file));
         if (missing.isPresent()) {
             DurableFile.makeDirectories(missing.get().getParent());
-            write(missing.get(), HEADER + "[Unit]\nConditionPathExists=!" + missing.get() + "\n");
+            write(
+                    missing.get(),
+                    HEADER
+                            + "[Unit]\nDescription=Run by Understudy; see 'understudy db status' and 'understudy db restart'\nConditionPathExists=!"
+                            + missing.get()
+                            + "\n");
             systemctl(limit, "daemon-reload");
         }
     }

@@ -29,6 +29,7 @@ import io.understudy.storage.replica.DatabaseWork;
 import io.understudy.storage.replica.DifferenceSink;
 import io.understudy.storage.replica.EpochRecord;
 import io.understudy.storage.replica.Progress;
+import io.understudy.storage.replica.RehearsalTable;
 import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyProgress;
@@ -504,6 +505,15 @@ public final class MariaDbReplica implements Replica {
     @Override
     public SplitDatabase compareSetAside(SplitCopy copy, DifferenceSink sink) throws IOException {
         throw AdoptedServer.notCompared(Path.of(copy.path()));
+    }
+
+    @Override
+    public RehearsalTable rehearsalTable() {
+        return new RehearsalTable(
+                MariaDbSettings.SCHEMA + ".rehearsal",
+                " ENGINE = InnoDB",
+                () -> own.open(Connections.USUAL_LIMIT),
+                () -> role == DatabaseRole.PRIMARY);
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DifferenceSink;
 import io.understudy.storage.replica.EpochRecord;
 import io.understudy.storage.replica.Progress;
+import io.understudy.storage.replica.RehearsalTable;
 import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyProgress;
@@ -40,6 +41,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -493,6 +495,24 @@ public final class PostgresReplica implements Replica {
             return new DatabaseComparer(copy, sink)
                     .run(loser, () -> ReadConnections.toPrimary(place));
         }
+    }
+
+    @Override
+    public RehearsalTable rehearsalTable() {
+        return new RehearsalTable(
+                "public.understudy_rehearsal",
+                "",
+                () -> {
+                    Connection connection = own.open(Duration.ofSeconds(5));
+                    try (Statement statement = connection.createStatement()) {
+                        statement.execute("SET synchronous_commit = on");
+                    } catch (SQLException e) {
+                        connection.close();
+                        throw e;
+                    }
+                    return connection;
+                },
+                this::isRunningPrimary);
     }
 
     @Override

@@ -189,6 +189,9 @@ public interface Replica extends AutoCloseable {
     /** Opens this copy for the content check; the caller closes it. */
     Contents contents();
 
+    /** Returns a new handle for the writes of a rehearsal. */
+    RehearsalTable rehearsalTable();
+
     /** Returns how a service reaches this database. */
     DatabaseAccess access();
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /** Follows something that the nodes run by themselves, also while they restart. */
-final class Polling {
+public final class Polling {
 
     private static final long INTERVAL_MILLIS = 1_000;
     private static final Duration SILENCE_LIMIT = Duration.ofMinutes(20);
@@ -19,7 +19,7 @@ final class Polling {
      *
      * @throws Failure if no node has answered for a long time
      */
-    static JsonNode follow(
+    public static JsonNode follow(
             NodeClient client, String path, JsonNode first, Predicate<JsonNode> goesOn)
             throws InterruptedException {
         JsonNode state = first;

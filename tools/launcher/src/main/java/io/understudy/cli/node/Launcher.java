@@ -20,6 +20,7 @@ import io.understudy.host.log.QueuedOutput;
 import io.understudy.host.port.HostGate;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.port.PortGate;
+import io.understudy.host.process.LeaseGate;
 import io.understudy.host.systemd.OwnUnit;
 import io.understudy.host.systemd.ServiceManager;
 import io.understudy.os.files.ReleaseCache;
@@ -197,6 +198,7 @@ final class Launcher {
             int found = registry.clearRemnants(CLEAR_NANOS);
             HostAddresses.clear(registry.addressRemnants());
             HostGate.clear();
+            LeaseGate.announce();
             HostPorts.clear(setup.node().name().value());
             if (found > 0) {
                 console.say("node.cleared", found);

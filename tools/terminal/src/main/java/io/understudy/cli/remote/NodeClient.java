@@ -29,6 +29,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,6 +51,8 @@ public final class NodeClient {
 
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(15);
+
+    private static final Duration CHANGE_LIMIT = Duration.ofMinutes(2);
 
     private final List<Endpoints.Entry> nodes;
     private final Console console;
@@ -217,13 +220,14 @@ public final class NodeClient {
 
     /** Posts without a body, on the condition of an If-Match header. */
     public JsonNode postIfMatch(String path, String condition) {
-        return call(
-                "POST",
-                path,
-                HttpRequest.BodyPublishers.noBody(),
-                "application/json",
-                "If-Match",
-                condition);
+        return forChange()
+                .call(
+                        "POST",
+                        path,
+                        HttpRequest.BodyPublishers.noBody(),
+                        "application/json",
+                        "If-Match",
+                        condition);
     }
 
     /** Posts a file. */
@@ -243,7 +247,15 @@ public final class NodeClient {
      */
     public JsonNode put(String path, String yaml, String condition) {
         HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofString(yaml);
-        return call("PUT", path, body, "application/yaml", "If-Match", condition);
+        return forChange().call("PUT", path, body, "application/yaml", "If-Match", condition);
+    }
+
+    /** A change of the configuration is first checked on both hosts, step by step. */
+    private NodeClient forChange() {
+        NodeClient patient = waiting(Collections.max(List.of(answerLimit, CHANGE_LIMIT)));
+        patient.http = http;
+        patient.answered = answered;
+        return patient;
     }
 
     /** Sends a change that holds whatever the object is like, written as JSON. */

@@ -26,6 +26,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-totp",
                     "io.understudy.cli.text.messages-freeradius",
                     "io.understudy.cli.text.messages-quotas",
+                    "io.understudy.cli.text.messages-applications",
                     "io.understudy.cli.text.messages-compare",
                     "io.understudy.cli.text.messages-policy",
                     "io.understudy.cli.text.messages-hosts",

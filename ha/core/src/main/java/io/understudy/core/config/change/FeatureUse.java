@@ -5,6 +5,7 @@ import io.understudy.core.config.group.DuringMove;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.ValidationContext;
+import io.understudy.core.config.service.Probe;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.timing.Timers;
@@ -22,6 +23,7 @@ public record FeatureUse(Feature feature, String field, String value) {
 
     /** Nodes exchange these names. */
     public enum Feature {
+        APPLICATION_KEYS,
         CONTAINER,
         DURING_MOVE,
         OTHER_NETWORK,
@@ -46,10 +48,21 @@ public record FeatureUse(Feature feature, String field, String value) {
         if (instance.duringMove() != DuringMove.HOLD) {
             uses.add(new FeatureUse(Feature.DURING_MOVE, prefix + "during-move", ""));
         }
+        if (!instance.jobs().isEmpty()) {
+            uses.add(new FeatureUse(Feature.APPLICATION_KEYS, prefix + "jobs", ""));
+        }
+        if (!instance.compare().isEmpty()) {
+            uses.add(new FeatureUse(Feature.APPLICATION_KEYS, prefix + "compare", ""));
+        }
         if (!instance.publish().isEmpty()) {
             uses.add(new FeatureUse(Feature.PUBLISH, prefix + "publish", ""));
         }
         for (ServiceConfiguration service : instance.services()) {
+            if (service.probe() instanceof Probe.Http http && http.expect().isPresent()) {
+                uses.add(
+                        new FeatureUse(
+                                Feature.APPLICATION_KEYS, prefix + "services", service.name()));
+            }
             if (service.kind() == ServiceKind.CONTAINER) {
                 uses.add(new FeatureUse(Feature.CONTAINER, prefix + "services", service.name()));
             }

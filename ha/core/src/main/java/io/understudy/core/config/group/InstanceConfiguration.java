@@ -9,6 +9,7 @@ import io.understudy.core.config.service.Hook;
 import io.understudy.core.config.service.RunsOn;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
+import io.understudy.core.config.service.ServiceOrder;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import java.util.List;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
  * @param files the replicated directories
  * @param onLeaseLoss as written; see {@link #freezes}
  * @param publish how clients in other subnets are directed to it
+ * @param jobs the timers and cron files that run only on the active node
+ * @param compare the paths that should be equal on both hosts
  */
 public record InstanceConfiguration(
         InstanceName name,
@@ -47,7 +50,9 @@ public record InstanceConfiguration(
         List<DirectoryConfiguration> files,
         Optional<LeaseLoss> onLeaseLoss,
         Publication publish,
-        DuringMove duringMove) {
+        DuringMove duringMove,
+        List<String> jobs,
+        List<String> compare) {
 
     /** Creates an instance with the defaults for the remaining keys. */
     public InstanceConfiguration(
@@ -74,7 +79,9 @@ public record InstanceConfiguration(
                 files,
                 Optional.empty(),
                 Publication.NONE,
-                DuringMove.HOLD);
+                DuringMove.HOLD,
+                List.of(),
+                List.of());
     }
 
     public InstanceConfiguration {
@@ -84,6 +91,24 @@ public record InstanceConfiguration(
         ports = List.copyOf(ports);
         hooks = List.copyOf(hooks);
         files = List.copyOf(files);
+        jobs = List.copyOf(jobs);
+        compare = List.copyOf(compare);
+    }
+
+    /** Returns the units of its systemd services, in start order. */
+    public List<String> units() {
+        return ServiceOrder.of(services).stream()
+                .filter(service -> service.kind() == ServiceKind.SYSTEMD)
+                .map(service -> service.runBy().orElseThrow())
+                .toList();
+    }
+
+    public List<String> timerJobs() {
+        return jobs.stream().filter(job -> !job.startsWith("/")).toList();
+    }
+
+    public List<String> cronJobs() {
+        return jobs.stream().filter(job -> job.startsWith("/")).toList();
     }
 
     /** Returns whether only a node with current data may serve it. */
@@ -142,7 +167,9 @@ public record InstanceConfiguration(
                 files,
                 onLeaseLoss,
                 publish,
-                duringMove);
+                duringMove,
+                jobs,
+                compare);
     }
 
     /** Returns whether the instance is standalone. */
@@ -168,7 +195,9 @@ public record InstanceConfiguration(
                 files,
                 onLeaseLoss,
                 publish.on(pair),
-                duringMove);
+                duringMove,
+                jobs,
+                compare);
     }
 
     /** Returns the other node of the pair; the same one where there is no other. */

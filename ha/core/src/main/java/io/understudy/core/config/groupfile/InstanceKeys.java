@@ -41,6 +41,16 @@ final class InstanceKeys {
                     Phrase.of("use-name"),
                     InstanceName::value);
 
+    private static final ValueType<List<String>> JOBS =
+            textsMatching(
+                    "\\w[\\w:.@\\\\-]*\\.timer|/etc/cron\\.(d|hourly|daily|weekly|monthly)/\\w[\\w.-]*",
+                    Phrase.of("write-or", "NAME.timer", "/etc/cron.d/NAME"));
+
+    private static final ValueType<List<String>> COMPARED =
+            textsMatching(
+                    "(?!/(proc|sys|dev)\\b)(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+)+/?",
+                    Phrase.of("write-like", "/PATH", "/etc/apache2"));
+
     private final List<NodeName> nodes;
     private final Assignment assignment;
     private final Timers timers;
@@ -177,7 +187,21 @@ final class InstanceKeys {
                 files,
                 onLeaseLoss,
                 publish,
-                duringMove);
+                duringMove,
+                keys.rare("jobs", JOBS, List.of(), i -> i.jobs())
+                        .describe(
+                                "timers and cron files that [run only on the active node](../operate/protect-application.md#units-and-jobs)"),
+                keys.rare("compare", COMPARED, List.of(), i -> i.compare())
+                        .describe(
+                                "paths that [should be equal on both hosts](../operate/protect-application.md#differences-between-the-hosts)"));
+    }
+
+    private static ValueType<List<String>> textsMatching(String pattern, Phrase next) {
+        return ValueType.TEXTS.checked(
+                (section, key, texts) ->
+                        texts.stream()
+                                .filter(text -> !text.matches(pattern))
+                                .forEach(text -> section.report(key, Phrase.of("is", text), next)));
     }
 
     private NodeName usualHome() {

@@ -10,8 +10,16 @@ public sealed interface Probe {
     /** A TCP connection to {@code host:port} opens. */
     record Tcp(String host, int port) implements Probe {}
 
-    /** A GET of {@code url} (http) answers with a status from 200 to 399. */
-    record Http(String url) implements Probe {}
+    /**
+     * A GET of {@code url} (http) answers with a status from 200 to 399, and with the expected
+     * text.
+     */
+    record Http(String url, Optional<String> expect) implements Probe {
+
+        public Http(String url) {
+            this(url, Optional.empty());
+        }
+    }
 
     /** A command ends with exit status 0; run without a shell. */
     record Command(List<String> command) implements Probe {

@@ -67,7 +67,7 @@ public final class ProbeKeys {
         }
         Section section = service.section(key).orElseThrow();
         Optional<Probe> probe = Keys.read(section, ProbeKeys::probe, (s, p) -> {});
-        if (forms.size() != 1) {
+        if (forms.size() != (forms.containsKey("expect") ? 2 : 1)) {
             service.report(
                     key, Phrase.of("has-keys", forms.size()), Phrase.of("write-one-of", FORMS));
         }
@@ -89,6 +89,22 @@ public final class ProbeKeys {
                         keys.optional("volume", VOLUME, only(Probe.Volume.class))
                                 .describe("a file can be written and forced to the disk"));
         Optional<? extends Probe> written = forms.stream().flatMap(Optional::stream).findFirst();
+        Optional<String> expect =
+                keys.optional(
+                                "expect",
+                                ValueType.TEXT,
+                                probe ->
+                                        only(Probe.Http.class)
+                                                .apply(probe)
+                                                .flatMap(Probe.Http::expect))
+                        .describe(
+                                "with `http`: text that the first MiB of the answer must contain");
+        if (written.orElse(null) instanceof Probe.Http http) {
+            return new Probe.Http(http.url(), expect);
+        }
+        if (written.isPresent()) {
+            keys.refuse("expect", Phrase.of("probe.expect-needs-http"), Phrase.of("remove"));
+        }
         return written.isPresent() ? written.get() : new Probe.Alive();
     }
 

@@ -28,7 +28,7 @@ public final class ServiceKeys {
     private static final ValueType<String> UNIT =
             ValueType.matching(
                     "[A-Za-z0-9:_.\\\\-]+(@[A-Za-z0-9:_.\\\\-]*)?\\.service",
-                    Phrase.of("write", "NAME.service"));
+                    Phrase.of("jobs.write-unit"));
     private static final ValueType<String> AGENT =
             ValueType.matching(
                     "ocf:[A-Za-z0-9_.-]+:[A-Za-z0-9_.-]+",

@@ -1,0 +1,104 @@
+package io.understudy.node;
+
+import io.understudy.cluster.trouble.Trouble;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
+import io.understudy.core.config.group.InstanceConfiguration;
+import io.understudy.core.instance.InstanceName;
+import io.understudy.core.recovery.Settings;
+import io.understudy.node.alarm.AlarmChecks;
+import io.understudy.node.history.Happenings;
+import io.understudy.node.instance.Instances;
+import io.understudy.node.instance.PendingChange;
+import io.understudy.node.recovery.InstanceLoop;
+import io.understudy.node.recovery.Recoveries;
+import io.understudy.node.service.UnitGate;
+import io.understudy.node.survey.SurveyMonitor;
+import io.understudy.os.files.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The regular checks of protected applications: the survey of the hosts, and the gates. */
+record ApplicationChecks(Instances instances, Recoveries recoveries, Happenings events) {
+
+    private static final Duration GATE_INTERVAL = Duration.ofSeconds(2);
+
+    void register(AlarmChecks checks) {
+        checks.register("host-survey", SurveyMonitor.INTERVAL, this::survey);
+        checks.register("gates", GATE_INTERVAL, this::gates);
+    }
+
+    private List<Fault> survey() throws IOException, InterruptedException {
+        List<Fault> faults = new ArrayList<>();
+        for (InstanceLoop loop : recoveries.loops().values()) {
+            InstanceConfiguration instance = loop.parts().instance();
+            boolean moved = loop.situation().lease().isHeldBy(instance.backup());
+            faults.addAll(
+                    instances
+                            .surveys()
+                            .check(instance, moved ? instance.backup() : instance.home()));
+        }
+        return faults;
+    }
+
+    private List<Fault> gates() throws IOException, InterruptedException {
+        String self = instances.node().name().value();
+        List<Fault> faults = new ArrayList<>();
+        for (InstanceLoop loop : recoveries.loops().values()) {
+            String name = loop.settings().instance().value();
+            try {
+                try {
+                    loop.parts().gate().update();
+                } finally {
+                    stopUnleased(loop);
+                }
+            } catch (IOException e) {
+                faults.add(
+                        Fault.of(
+                                        "UNITS_NOT_GATED",
+                                        Severity.WARNING,
+                                        name,
+                                        self,
+                                        Trouble.describe(e))
+                                .inInstance(name)
+                                .onNode(self));
+            }
+        }
+        releaseRemoved();
+        return faults;
+    }
+
+    private void stopUnleased(InstanceLoop loop) throws IOException, InterruptedException {
+        Settings settings = loop.settings();
+        if (!settings.alone() && loop.situation().lease().isHeldBy(settings.peer())) {
+            for (String unit : loop.parts().gate().stopUnleased()) {
+                loop.parts().files().compareAgain();
+                events.append(
+                        Optional.of(settings.instance()),
+                        "UNIT_STOPPED_ON_STANDBY",
+                        "WARNING",
+                        Map.of("node", settings.self().value(), "unit", unit));
+            }
+        }
+    }
+
+    /** Completes a removal that a crash or an error has interrupted. */
+    private void releaseRemoved() throws IOException, InterruptedException {
+        Path directory = instances.data().resolve(UnitGate.DIRECTORY);
+        if (Files.isDirectory(directory)) {
+            for (Path file : DurableFile.list(directory)) {
+                String name = file.getFileName().toString();
+                if (InstanceName.isValid(name) && recoveries.isGone(InstanceName.of(name))) {
+                    new UnitGate(InstanceName.of(name), instances.children(), instances.data())
+                            .release(PendingChange.keepsHere(instances.data(), name));
+                }
+            }
+        }
+    }
+}
