@@ -78,9 +78,13 @@ class ContainersGuideIT {
             engines.install();
 
             followTheGuide();
+            if (engine.equals("podman")) {
+                aDamagedImageMakesTheStandbyUnready();
+            }
             aMissingImageIsRefusedAndMakesTheStandbyUnready();
             aDifferentImageIsRefusedAndRaisesAnAlarm();
             aRestartPolicyIsRefusedAndRaisesAnAlarm();
+            theEngineCannotRestartItAndAPauseIsNoticed();
             everyKeyReachesTheContainer();
             aKilledClientOrContainerIsRestarted();
             aNetworkOutageFreezesAndResumesIt();
@@ -118,7 +122,7 @@ class ContainersGuideIT {
         assertRefused("apply -f site.yaml", "on alpha: the image " + IMAGE + ":2 is missing");
         pair.awaitOutput(BETA, ALARMS, "CONTAINER_NOT_READY");
         pair.awaitOutput(BETA, "understudy status", "container:host");
-        assertRefused("switchover site --wait 30s", "PEER_NOT_READY");
+        assertRefused("switchover site --wait 30s", "Nothing was stopped");
         assertEquals("Hello", hosts.type(CLIENT, get));
 
         assertRefused("service pull site web --image " + IMAGE + ":none", "manifest unknown");
@@ -153,6 +157,40 @@ class ContainersGuideIT {
         pair.awaitOutput(ALPHA, ALARMS, "CONTAINER_STARTS_AT_BOOT");
         engines.run(BETA, "rm --force former");
         awaitNoAlarm();
+    }
+
+    private void theEngineCannotRestartItAndAPauseIsNoticed() {
+        String name = "understudy.beta.site.web";
+        hosts.type(BETA, "understudy hold site --for 10m --reason test");
+        engines.run(BETA, "pause " + name);
+        pair.awaitOutput(BETA, GuidePair.curl(BETA, "cluster"), "container is paused");
+        engines.run(BETA, "unpause " + name);
+        hosts.at(BETA).type(engines.engine() + " restart " + name);
+        if (engines.engine().equals("podman")) {
+            assertNotEquals(0, hosts.at(CLIENT).type(get).status());
+        }
+        hosts.type(
+                BETA, "understudy service restart site web --node beta; understudy release site");
+        awaitActive(BETA);
+    }
+
+    /** Empties files as a power loss does, also those of a container that is not ours. */
+    private void aDamagedImageMakesTheStandbyUnready() {
+        engines.run(ALPHA, "run --name other --network host -v /tmp:/other " + IMAGE + ":1 id");
+        hosts.type(
+                ALPHA,
+                """
+                cd /var/lib/containers/storage
+                truncate -s 0 vfs-containers/*/userdata/config.json vfs/dir/*/serve
+                if podman container inspect other; then exit 1; fi
+                """);
+        hosts.type(ALPHA, "systemctl restart --no-block understudy-node");
+        pair.awaitOutput(BETA, ALARMS, "is damaged");
+        assertRefused("switchover site --wait 30s", "podman rmi -f");
+        engines.run(ALPHA, "rmi -f " + IMAGE + ":2");
+        hosts.type(BETA, "understudy service pull site web");
+        awaitNoAlarm();
+        awaitActive(BETA);
     }
 
     /** An existing instance gets no database, so another one replaces it. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/operate/file-replication.md and its recipe, with Debian's nginx. */
+/** docs/operate/file-replication.md and its profile, with Debian's nginx. */
 @Tag("system")
 @Tag("slow")
 @Order(280)
@@ -21,10 +21,11 @@ class FilesGuideIT {
     private static final String GET = "curl -fsS --max-time 2 http://10.77.0.100/";
     private static final String STATUS = "understudy status | tr -s ' \\n' ' '";
 
-    /** The recipe with a lag that a test can exceed, and a directory that is added later. */
+    /** The profile with a lag that a test can exceed, and a directory that is added later. */
     private static final String CHANGE =
             """
-            sed -i 's|^\\( *\\)- path: /var/www|&\\n\\1  max-lag: 10s\\n\\1- path: uploads|' nginx.yaml
+            understudy config show > nginx.yaml
+            sed -i 's|^\\( *\\)- .*path: /var/www.*|\\1- {path: /var/www, max-lag: 10s}\\n\\1- path: uploads|' nginx.yaml
             understudy apply -f nginx.yaml
             """;
 
@@ -35,18 +36,12 @@ class FilesGuideIT {
     void nginxKeepsItsFilesThroughMovesAndFailures(GuidePair installed) throws Exception {
         pair = installed;
         hosts = pair.hosts();
+        pair.emptyGroup();
         for (String node : Layout.NODES) {
             hosts.restoreUnit(node, "nginx.service");
         }
-        pair.follow(
-                "operate/file-replication.md",
-                "Example: nginx",
-                (host, lines) -> {
-                    if (lines.contains("sync-files")) {
-                        pair.awaitReady("web");
-                    }
-                    hosts.type(host, lines);
-                });
+        hosts.type(ALPHA, "systemctl start nginx");
+        pair.follow("operate/file-replication.md", "Example: nginx");
         assertEquals("Hello", hosts.type(CLIENT, GET + "hello.txt"));
 
         failbackLosesNoWrite();

@@ -141,7 +141,7 @@ final class GuidePair implements AutoCloseable {
     }
 
     /** Returns a node's view after a short pause, or nothing if it does not answer. */
-    private JsonNode cluster(String asked) {
+    JsonNode cluster(String asked) {
         Await.pass(Duration.ofMillis(250));
         Command answer = hosts.at(asked).type(curl(asked, "cluster") + " --fail --max-time 2");
         try {
@@ -205,5 +205,16 @@ final class GuidePair implements AutoCloseable {
     @Override
     public void close() throws IOException {
         hosts.close();
+    }
+
+    /** Removes what earlier tests have left in the group, and waits until their address is free. */
+    void emptyGroup() {
+        hosts.type(
+                Layout.ALPHA,
+                "echo '{group: campus, nodes: [alpha, beta], instances: [{name: idle-released}]}' > empty.yaml; understudy config apply -f empty.yaml");
+        Layout.NODES.forEach(
+                node ->
+                        awaitOutput(
+                                node, "ip -o address | grep -F 10.77.0.100 || echo none", "none"));
     }
 }

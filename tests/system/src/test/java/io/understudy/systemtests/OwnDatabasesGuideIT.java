@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/operate/adopt-database.md and its recipe, with Debian's PostgreSQL, MariaDB and Zabbix. */
+/** docs/operate/adopt-database.md and its profile, with Debian's PostgreSQL, MariaDB and Zabbix. */
 @Tag("system")
 @Tag("slow")
 @Order(270)
@@ -59,9 +59,7 @@ class OwnDatabasesGuideIT {
 
     @Test
     void postgresqlIsAdoptedSurvivesEachFaultAndIsReleased() throws Exception {
-        hosts.type(
-                ALPHA,
-                "echo '{group: campus, nodes: [alpha, beta], instances: [{name: idle}]}' > empty.yaml; understudy config apply -f empty.yaml");
+        pair.emptyGroup();
         for (String node : Layout.NODES) {
             pair.awaitOutput(node, "pidof postgres || echo none", "none");
         }
@@ -86,17 +84,20 @@ class OwnDatabasesGuideIT {
 
     @Test
     void zabbixAndItsMariaDbSurviveEachFault() throws Exception {
+        pair.emptyGroup();
         DebianDatabases.startMariaDb(hosts);
         for (String node : Layout.NODES) {
             hosts.restoreUnit(node, "zabbix-server.service");
             hosts.type(node, "install -d -o zabbix -g zabbix /run/zabbix");
         }
         hosts.type(ALPHA, ZABBIX);
+        hosts.type(ALPHA, "systemctl start zabbix-server");
+        pair.awaitOutput(ALPHA, "ss -Htl sport 10051", "LISTEN");
         pair.follow(
                 PAGE,
                 "MariaDB, with Zabbix",
                 (host, lines) -> {
-                    if (lines.contains("understudy config apply")) {
+                    if (lines.contains("understudy protect")) {
                         String refused = hosts.at(host).type(lines).output();
                         assertTrue(refused.contains("app.cache"), refused);
                         hosts.type(host, "mariadb -e 'ALTER TABLE app.cache ENGINE = InnoDB'");

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Test;
 class ProtectApplicationIT extends AdoptedPair {
 
     private static final Pattern LINK = Pattern.compile("https://\\S+#first=\\S+");
-    private static final Pattern ADVICE =
-            Pattern.compile("on (alpha|beta): .*(systemctl \\w+ [\\w.]+)");
+
     private static final String CONSOLE = "https://10.77.0.2:8443/";
     private static final String GET = "curl -fsS --max-time 2 http://10.77.0.100/page.txt";
     private static final String NEXT = "#next";
@@ -78,22 +77,15 @@ class ProtectApplicationIT extends AdoptedPair {
     private void protectNginx() throws IOException {
         user.clicks("main a[href=\"protect.html\"]");
         user.chooses("field-unit", "nginx.service");
-        user.types("field-target", "http://127.0.0.1/page.txt");
-        user.submits(NEXT, "is started at boot");
         user.keeps("protect-unit");
-        for (String problem : user.readsAll("#about-unit .because")) {
-            Matcher advice = ADVICE.matcher(problem.replaceAll("\\s+", " "));
-            assertTrue(advice.find(), problem);
-            hosts.type(advice.group(1), advice.group(2));
-        }
         user.clicks(NEXT);
 
         user.types("field-directories", "/var/www\n/srv/missing");
         user.clicks(NEXT);
-        user.reads("#about-directories", "on beta: the directory /srv/missing does not exist");
+        user.reads("#about-directories", "beta: /srv/missing does not exist");
         user.types("field-directories", "/var/www\n/etc/nginx");
         user.types("field-address", "10.77.0.4/24");
-        user.submits(NEXT, "The address is in use by another host");
+        user.submits(NEXT, "is in use by another host");
         user.types("field-address", "10.77.0.100/24");
         user.submits(NEXT, "The data on alpha is kept");
         user.keeps("protect-review");
@@ -141,9 +133,6 @@ class ProtectApplicationIT extends AdoptedPair {
         user.submits(CONFIRM, "shop is no longer protected");
         pair.awaitOutput(BETA, "systemctl is-active " + databaseUnit, "^active$");
         pair.awaitOutput(BETA, PSQL + "-c 'TABLE orders'", "^42$");
-
-        describeCommand();
-        user.submits(NEXT, "Choose a new name");
     }
 
     private void unpair() {
