@@ -174,14 +174,18 @@ class ContainersGuideIT {
         awaitActive(BETA);
     }
 
-    /** Empties files as a power loss does, also those of a container that is not ours. */
+    /**
+     * As a power loss does, empties the image, and loses the record of a container that is not
+     * ours.
+     */
     private void aDamagedImageMakesTheStandbyUnready() {
         engines.run(ALPHA, "run --name other --network host -v /tmp:/other " + IMAGE + ":1 id");
         hosts.type(
                 ALPHA,
                 """
                 cd /var/lib/containers/storage
-                truncate -s 0 vfs-containers/*/userdata/config.json vfs/dir/*/serve
+                truncate -s 0 vfs/dir/*/serve
+                echo '[]' > vfs-containers/containers.json
                 if podman container inspect other; then exit 1; fi
                 """);
         hosts.type(ALPHA, "systemctl restart --no-block understudy-node");
@@ -191,6 +195,7 @@ class ContainersGuideIT {
         hosts.type(BETA, "understudy service pull site web");
         awaitNoAlarm();
         awaitActive(BETA);
+        engines.run(ALPHA, "rm --force other");
     }
 
     /** An existing instance gets no database, so another one replaces it. */
