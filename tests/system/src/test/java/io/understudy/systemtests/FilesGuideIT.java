@@ -25,7 +25,7 @@ class FilesGuideIT {
     private static final String CHANGE =
             """
             understudy config show > nginx.yaml
-            sed -i 's|^\\( *\\)- .*path: /var/www.*|\\1- {path: /var/www, max-lag: 10s}\\n\\1- path: uploads|' nginx.yaml
+            sed -i 's|^\\( *\\)- path: "/var/www"|\\1- {path: /var/www, max-lag: 10s}\\n\\1- path: uploads|' nginx.yaml
             understudy apply -f nginx.yaml
             """;
 

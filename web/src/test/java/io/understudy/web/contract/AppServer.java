@@ -3,6 +3,7 @@ package io.understudy.web.contract;
 import io.understudy.core.testing.Configured;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.testsupport.WaitTimeoutError;
+import io.understudy.web.node.FakeApplications;
 import io.understudy.web.node.FakeHosts;
 import io.understudy.web.node.FakeProcedures;
 import io.understudy.web.node.FakeSplits;
@@ -54,6 +55,7 @@ final class AppServer implements Closeable {
                         MemoryRoster.class,
                         FakeSplits.class,
                         FakeProcedures.class,
+                        FakeApplications.class,
                         FakeHosts.class,
                         Configured.class)
                 .as(ZipExporter.class)
