@@ -116,9 +116,7 @@
           backup: true
           transfer: true
           restore: true
-          jobs: [report.timer, /etc/cron.d/report]
-      compare: [/etc/php]
-    - name: other
+        - name: other
           engine: command
           protection: cold
           directory: /srv/other
