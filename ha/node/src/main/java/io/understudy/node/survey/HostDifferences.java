@@ -38,15 +38,8 @@ record HostDifferences(String active, String address, String standby) {
                                     + ShellWord.of(IpAddress.beforePort(address) + ":" + path)
                                     + " /"
                             : "rm " + ShellWord.of(path);
-            fixes.put(
-                    path,
-                    Phrase.of(
-                            "survey.run",
-                            standby,
-                            command
-                                    + (path.contains("/systemd/")
-                                            ? " && systemctl daemon-reload"
-                                            : "")));
+            String reload = path.contains("/systemd/") ? " && systemctl daemon-reload" : "";
+            fixes.put(path, Phrase.of("survey.run", standby, command + reload));
         }
         String names =
                 fixes.keySet().stream().limit(SHOWN).collect(Collectors.joining(", "))
