@@ -34,7 +34,7 @@ record Discovery(Systemctl systemctl, List<InstalledServer> servers, String addr
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    /** What belongs to the host, or need not survive a failover. */
+    /** System and temporary paths, which discovery never replicates. */
     private static final Pattern NOT_DATA =
             Pattern.compile(
                     "/(etc|usr|var|var/lib|var/spool|home|opt|srv|etc/(environment|default|default/locale|sysconfig))?|/(run|tmp|dev|proc|sys|boot|var/(run|lock|tmp|log|cache)|(etc|var/lib)/(understudy|systemd|ssh|network|dpkg|apt))(/.*)?");

@@ -26,7 +26,7 @@ final class FileHashes {
     /** A larger file counts by its size. */
     private static final long MAX_BYTES = 1 << 20;
 
-    /** What editors, package managers and Understudy leave beside a file. */
+    /** Backup files of editors and package managers, and Understudy's own files. */
     private static final Pattern IGNORED =
             Pattern.compile(
                     ".*(~|\\.(swp|dpkg-\\w+|ucf-\\w+|rpmnew|rpmsave)|/\\.understudy[^/]*|/(understudy-gate|zzzz-understudy)\\.conf)");

@@ -31,7 +31,7 @@ final class ChangeWatcher implements AutoCloseable {
     private static final int MAX_PATHS = 1024;
     private static final long SMALL_BYTES = 1 << 20;
 
-    /** Who watches a directory, and by which path. It is the lock of all state here. */
+    /** The watchers of each directory, with its path in their tree. Also the shared lock. */
     private static final Map<WatchKey, Map<ChangeWatcher, String>> WATCHED = new HashMap<>();
 
     private static WatchService service;
